@@ -168,7 +168,7 @@
   if (theme) root.dataset.theme = theme[1];
   // The switches of docs/how-to/embed.html, for the style sheets and the program.
   const switches = new URLSearchParams(location.search);
-  for (const name of ["ui", "panels", "theme", "nav", "hints", "resume", "solution-cost"]) {
+  for (const name of ["ui", "blind", "panels", "theme", "nav", "hints", "resume", "solution-cost"]) {
     if (switches.has(name)) root.setAttribute(`data-switch-${name}`, switches.get(name));
   }
   if (switches.get("scale") > 0) root.style.setProperty("--scale", Math.min(Math.max(switches.get("scale"), 0.5), 2));

@@ -6,7 +6,7 @@ use std::fs;
 
 use lab_tests::browser::{Site, Tab, in_browser, in_troubled_browser};
 
-use super::helpers::show_panel;
+use super::helpers::{show_panel, toggle_tree};
 use crate::saving::storage_and_crash::TRAP;
 
 /// A small laptop.
@@ -151,7 +151,7 @@ fn visit_details(tab: &Tab, size: (u32, u32), look: &mut dyn FnMut(&str)) {
     // The page creates only the visible rows.
     let roomy = (1280, 1200);
     tab.resize(roomy.0, roomy.1);
-    press(tab, "#tab-lists");
+    toggle_tree(tab);
     let kinds = "const kinds = new Map(); for (const row of document.querySelectorAll('[role=treeitem]')) { \
         const [, kind] = /^tree-(cluster|[a-z]+-\\d+)$/.exec(row.id) ?? []; \
         const name = kind?.split('-')[0]; if (name && !kinds.has(name)) kinds.set(name, row.id); } return [...kinds.values()]";

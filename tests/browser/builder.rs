@@ -5,7 +5,7 @@ use lab_tests::browser::{Key, Pointer, Tab, in_browser};
 
 use super::helpers::{
     assert_accessible_everywhere, escape, fill, look_at, open_empty_datacenter, open_tab, set_speed,
-    type_line,
+    toggle_tree, type_line, unfold_details,
 };
 use super::workbench::Builder;
 
@@ -124,6 +124,7 @@ fn cluster_wizard_requires_a_witness_and_shows_the_votes_for_each_option() {
 /// Presses a button of the selected thing.
 fn press(tab: &Tab, name: &str) {
     let button = tab.wait_for(&format!("{name} can be done"), |tab| {
+        unfold_details(tab);
         let button = tab.find("region", "Selected object").find("button", name);
         (button.attribute("aria-disabled").as_deref() != Some("true")).then_some(button)
     });
@@ -132,14 +133,14 @@ fn press(tab: &Tab, name: &str) {
 
 /// Selects a thing in the tree.
 fn select(tab: &Tab, name: &str) {
-    open_tab(tab, "lists");
+    toggle_tree(tab);
     let script =
         "const [name] = arguments; return [...document.querySelectorAll('[role=treeitem] .tree-label')]
         .find((label) => label.textContent === name) ?? null";
     tab.wait_until("the tree has it", |tab| !tab.script(script, &[name.into()]).is_null());
     tab.script("arguments[0].click()", &[tab.script(script, &[name.into()])]);
     tab.wait_until("it is selected", |tab| tab.has("heading", name));
-    open_tab(tab, "datacenter");
+    toggle_tree(tab);
 }
 
 /// Takes a thin LUN named VDI-C into the cluster of the free lab.
@@ -257,6 +258,7 @@ fn storage_panel_is_accessible_in_both_themes_at_three_sizes() {
         tab.wait_until("the volumes are there", |tab| tab.has("heading", "Disks and volumes of the cluster"));
         tab.find("region", "Disks and volumes of the cluster").find("button", "Cluster Disk 2").click();
         tab.wait_until("the same disk is selected everywhere", |tab| tab.has("heading", "Volume1"));
+        unfold_details(tab);
         tab.wait_until("what else can be done is there", |tab| tab.has("heading", "Set up"));
         for (width, height) in [(1280, 800), (1920, 1080), (390, 844)] {
             tab.resize(width, height);

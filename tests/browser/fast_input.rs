@@ -2,7 +2,9 @@
 
 use lab_tests::browser::{Key, Setup, Tab, in_browser, in_browser_with};
 
-use super::helpers::{EXERCISE, html, open_tab, press, select_in_tree, stored, type_line, wait_for_parts};
+use super::helpers::{
+    EXERCISE, html, open_tab, press, select_object, stored, toggle_tree, type_line, wait_for_parts,
+};
 
 /// What a burst can do. `type` appends to a field, and `key` has Enter's default effect, as a keyboard would.
 const HANDS: &str = "
@@ -40,7 +42,7 @@ fn open_wizard(tab: &Tab, words: &str) {
 fn palette_runs_the_selected_command_exactly_once_under_fast_input() {
     in_browser(|tab| {
         free_lab(tab);
-        select_in_tree(tab, "host-0");
+        select_object(tab, "host-0");
         open_palette(tab);
         send_input_burst(
             tab,
@@ -156,7 +158,7 @@ fn a_branch_can_be_renamed_while_the_simulation_runs() {
 fn tree_keyboard_navigation_skips_a_folder_that_was_just_collapsed() {
     in_browser(|tab| {
         free_lab(tab);
-        open_tab(tab, "lists");
+        toggle_tree(tab);
         tab.css("#tree-host-0");
         let (focused, next) = ("document.activeElement", "one('#tree-host-0').previousElementSibling");
         let reached = send_input_burst(
@@ -174,9 +176,12 @@ fn search_fields_and_a_corrected_value_keep_what_was_typed() {
     in_browser(|tab| {
         free_lab(tab);
         tab.css("#tab-lists").click();
-        tab.css(".lists input");
-        send_input_burst(tab, "const f = one('.lists input'); type(f, 'we'); type(f, 'b1'); key(f, 'Enter')");
-        tab.wait_for_text("1 row");
+        tab.css(".manager input");
+        send_input_burst(
+            tab,
+            "const f = one('.manager input'); type(f, 'we'); type(f, 'b1'); key(f, 'Enter')",
+        );
+        tab.css(".manager [role=grid][aria-rowcount='2']");
 
         tab.goto("#import");
         press(tab, "Paste text");

@@ -4,7 +4,7 @@
 use lab_tests::browser::{Key, Tab, in_browser};
 
 use super::builder::open_wizard;
-use super::helpers::{open_lab_to_break, open_tab, select_in_tree};
+use super::helpers::{open_lab_to_break, open_tab, select_object, toggle_tree};
 
 /// The position of an element: left, top, width, height.
 fn bounding_box(tab: &Tab, selector: &str) -> String {
@@ -17,7 +17,7 @@ fn bounding_box(tab: &Tab, selector: &str) -> String {
 fn command_issued_while_paused_is_shown_as_pending_until_run_is_pressed() {
     in_browser(|tab| {
         open_lab_to_break(tab);
-        open_tab(tab, "lists");
+        toggle_tree(tab);
         tab.css("#tree-vm-0").click();
         tab.find("button", "Move SQL1 to HV2, live").click();
         tab.wait_until("it is said", |tab| tab.text().contains("· time is paused"));
@@ -34,14 +34,14 @@ fn command_issued_while_paused_is_shown_as_pending_until_run_is_pressed() {
 fn a_double_click_triggers_an_action_only_once() {
     in_browser(|tab| {
         open_lab_to_break(tab);
-        select_in_tree(tab, "host-0");
+        select_object(tab, "host-0");
         let unplug = tab.find("button", "Unplug Heartbeat of HV1");
         let twice = "for (const detail of [1, 2]) arguments[0].dispatchEvent(new MouseEvent('click', { bubbles: true, detail }))";
         tab.script(twice, &[unplug.as_argument()]);
         let plug = tab.css(".part-side").find("button", "Plug in Heartbeat of HV1");
         let second = "arguments[0].dispatchEvent(new MouseEvent('click', { bubbles: true, detail: 2 }))";
         tab.script(second, &[plug.as_argument()]);
-        select_in_tree(tab, "host-0");
+        select_object(tab, "host-0");
         // What now stands there was not pressed.
         tab.css(".part-side").find("button", "Plug in Heartbeat of HV1");
     });

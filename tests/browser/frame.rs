@@ -4,7 +4,8 @@
 use lab_tests::browser::{Key, Tab, in_browser};
 
 use super::helpers::{
-    open_tab, press, press_in_more, select_in_tree, stored, type_line, wait_for_no_power, wait_for_parts,
+    open_tab, press, press_in_more, select_object, stored, toggle_tree, type_line, wait_for_no_power,
+    wait_for_parts,
 };
 
 /// Waits until a condition on an element's `width` and `height` holds.
@@ -20,7 +21,7 @@ fn dock_opens_only_for_typed_commands_and_edges_resize_by_mouse_and_touch() {
         tab.resize(1366, 768);
         tab.goto("#free");
         wait_for_parts(tab);
-        select_in_tree(tab, "host-1");
+        select_object(tab, "host-1");
         press(tab, "Cut power to HV2");
         tab.css(".dock-line[title^='Stop-LabHost HV2']");
         wait_for_size(tab, ".stage-box", "width >= 830 && height >= 480");
@@ -32,7 +33,7 @@ fn dock_opens_only_for_typed_commands_and_edges_resize_by_mouse_and_touch() {
         );
         tab.press(&[Key::Escape]);
         wait_for_size(tab, ".stage-box", "height >= 480");
-        open_tab(tab, "lists");
+        toggle_tree(tab);
         tab.drag(".edge-tree", [60.0, 0.0], false);
         wait_for_size(tab, ".part-tree", "width === 300");
         tab.drag(".edge-side", [-40.0, 0.0], true);
@@ -222,7 +223,7 @@ fn a_notice_in_the_build_tab_lies_inside_the_window() {
     in_browser(|tab| {
         tab.goto("#build");
         wait_for_parts(tab);
-        tab.find("button", "Undo").click();
+        tab.css("button[title^='There is nothing to undo']").click();
         tab.wait_for_script(
             "(it => it?.width > 200 && it.right <= innerWidth)(document.querySelector('.toast')?.getBoundingClientRect())",
         );

@@ -31,18 +31,32 @@ pub(crate) fn wait_for_parts(tab: &Tab) {
 pub(crate) fn open_tab(tab: &Tab, name: &str) {
     let own = format!("#tab-{name}");
     tab.css(&format!("{own}, #tab-charts"));
-    if tab.evaluate(&format!("document.querySelector('{own}') === null")) == true {
+    if tab.script("return document.querySelector(arguments[0]) === null", &[own.as_str().into()]) == true {
         tab.css("#tab-charts").click();
     }
     tab.css(&own).click();
 }
 
-/// Selects an object in the Manager's tree, and returns to the panel that was open.
-pub(crate) fn select_in_tree(tab: &Tab, key: &str) {
+/// Selects an object in the picture, and returns to the panel that was open.
+pub(crate) fn select_object(tab: &Tab, key: &str) {
     let panel = tab.css(".part-centre > .panel").attribute("id").expect("a panel has an id");
-    open_tab(tab, "lists");
-    tab.css(&format!("#tree-{key}")).click();
+    open_tab(tab, "datacenter");
+    // The middle of a host is covered by its VMs.
+    tab.wait_for_script(&format!(
+        "document.getElementById('diagram-{key}')?.dispatchEvent(new MouseEvent('click', {{ bubbles: true }})) !== undefined"
+    ));
     open_tab(tab, panel.trim_start_matches("panel-"));
+}
+
+/// Opens every folded list of the selected object.
+pub(crate) fn unfold_details(tab: &Tab) {
+    tab.evaluate("document.querySelectorAll('.part-side details').forEach((it) => (it.open = true))");
+}
+
+/// Shows the tree of all objects, or hides it again.
+pub(crate) fn toggle_tree(tab: &Tab) {
+    press_in_more(tab, "Tree");
+    escape(tab);
 }
 
 /// `permille` is in thousandths of real time.
@@ -77,7 +91,7 @@ pub(crate) fn show_panel(tab: &Tab, name: &str) {
 pub(crate) fn press_in_more(tab: &Tab, text: &str) {
     tab.wait_for_script("(more => (more?.click(), more))(document.querySelector('.bar .more'))");
     tab.css("dialog[open] .more-tools");
-    press(tab, text);
+    tab.css("dialog[open]").find("button", text).click();
 }
 
 /// Types over the text in a field.
@@ -106,7 +120,7 @@ pub(crate) fn link_of(tab: &Tab) -> String {
 /// Cuts the power of the host with this number, in a lab of two.
 pub(crate) fn cut_power(tab: &Tab, host: u32) {
     wait_for_parts(tab);
-    select_in_tree(tab, &format!("host-{host}"));
+    select_object(tab, &format!("host-{host}"));
     press(tab, &format!("Cut power to HV{}", host + 1));
     // The page notes the run's commands there when it saves the run.
     tab.wait_for_script(&format!(

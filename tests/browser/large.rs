@@ -2,7 +2,7 @@
 
 use lab_tests::browser::{Key, Tab, in_browser};
 
-use super::helpers::{open_tab, set_speed, type_line, wait_for_parts};
+use super::helpers::{set_speed, toggle_tree, type_line, wait_for_parts};
 
 fn open_large_lab(tab: &Tab) {
     tab.wait_for_lab();
@@ -34,12 +34,12 @@ fn large_lab_is_accessible_at_three_sizes_in_light_and_dark() {
 fn large_lab_is_navigated_by_keyboard_and_its_tree_scrolls_to_the_selection() {
     in_browser(|tab| {
         open_large_lab(tab);
+        toggle_tree(tab);
         tab.css("#diagram-host-0").click();
         tab.press(&[Key::Down]);
         assert!(tab.focused().name().starts_with("N2, host, up"), "{}", tab.focused().name());
         tab.press(&[Key::Enter]);
         tab.find("heading", "N2");
-        open_tab(tab, "lists");
         tab.wait_until("the tree shows it, too", |tab| {
             tab.script("return document.getElementById('tree-host-1')?.ariaSelected ?? ''", &[]) == "true"
         });

@@ -23,6 +23,7 @@ mod keyboard;
 mod large;
 mod learner;
 mod log_viewer;
+mod manager;
 mod manual;
 mod offline;
 mod palette_and_layout;

@@ -2,7 +2,7 @@
 
 use lab_tests::browser::{Key, Tab, in_browser};
 
-use super::helpers::{escape, open_lab_to_break, open_tab, select_in_tree, show_panel};
+use super::helpers::{escape, open_lab_to_break, open_tab, select_object, show_panel, toggle_tree};
 
 #[test]
 fn palette_finds_a_command_by_its_words_and_runs_it() {
@@ -41,7 +41,7 @@ fn context_menu_opens_by_right_click_and_by_keyboard() {
         tab.assert_accessible();
         tab.screenshot("menu");
         escape(tab);
-        open_tab(tab, "lists");
+        toggle_tree(tab);
         tab.css("#tree-vm-0");
         tab.script("document.getElementById('tree-vm-0').focus()", &[]);
         tab.script(open, &["tree-vm-0".into(), 0.into()]);
@@ -55,7 +55,8 @@ fn context_menu_opens_by_right_click_and_by_keyboard() {
 fn a_cable_is_unplugged_from_a_context_menu_that_fits_the_window() {
     in_browser(|tab| {
         open_lab_to_break(tab);
-        select_in_tree(tab, "host-0");
+        select_object(tab, "host-0");
+        tab.evaluate("document.getElementById('centre').focus()");
         let open_in_corner = "arguments[0].dispatchEvent(new MouseEvent('contextmenu', \
             { bubbles: true, cancelable: true, button: 2, clientX: innerWidth - 9, clientY: innerHeight - 9 }))";
         tab.script(open_in_corner, &[tab.css("#link-cable-2").as_argument()]);

@@ -2,7 +2,7 @@
 
 use lab_tests::browser::{Key, Tab, in_browser};
 
-use super::helpers::{cut_power, escape, open_lab_to_break, select_in_tree, type_line};
+use super::helpers::{cut_power, escape, open_lab_to_break, select_object, type_line};
 
 fn row_height(tab: &Tab) -> Option<u64> {
     tab.css(".result");
@@ -47,7 +47,7 @@ fn result_row_keeps_its_height_and_opens_the_why_panel() {
 
         tab.css(".result").find("button", "Why?").click();
         tab.css("#why-step-0").click();
-        select_in_tree(tab, "host-1");
+        select_object(tab, "host-1");
         tab.wait_for_script("!document.querySelector('.why-panel, .stage.is-past')");
 
         tab.css(".result").find("button", "Why?").click();

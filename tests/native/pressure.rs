@@ -84,7 +84,7 @@ impl Campaign {
                 at % 3 + 1
             ));
         }
-        campaign.run("New-ClusterGroupSet App -Group V0; New-ClusterGroupSet Data -Group V1");
+        campaign.run("New-ClusterGroupSet -Name App -Group V0; New-ClusterGroupSet -Name Data -Group V1");
         campaign.run("Add-ClusterGroupSetDependency App Data; Stop-VM V5 -TurnOff -ComputerName N3");
         campaign.run("Set-VMMemory V5 -DynamicMemoryEnabled $true -ComputerName N3; Start-ClusterGroup V5");
         campaign

@@ -12,6 +12,7 @@ use lab_world::preset::Preset;
 
 use crate::answers::Answers;
 use crate::folder::Folder;
+use crate::input::Input;
 use crate::output::{self, Error};
 use crate::plan::OwnCluster;
 use crate::{colour, interrupt};
@@ -29,6 +30,10 @@ pub(crate) struct Setup {
     pub(crate) dir: Option<PathBuf>,
     /// `--allow-delete`
     pub(crate) allows_delete: bool,
+    /// The script of `--prepare`.
+    pub(crate) preparation: Option<Input>,
+    /// `--blind`
+    pub(crate) is_blind: bool,
     pub(crate) cluster: Option<Box<OwnCluster>>,
 }
 
@@ -41,13 +46,18 @@ pub(crate) struct Console {
 impl Setup {
     /// False if the script starts with an empty rack.
     pub(crate) fn has_lab(&self) -> bool {
-        self.preset.is_some() || self.cluster.is_some()
+        self.preset.is_some() || self.cluster.is_some() || self.preparation.is_some()
     }
 
     pub(crate) fn open(&self, seed: u64) -> Result<Console, Error> {
         let mut console = self.lab(seed)?;
         if let Some(cluster) = &self.cluster {
             console.session = cluster.build(self.preset.is_some().then_some(&console.session))?;
+        }
+        if let Some(script) = &self.preparation {
+            console.prepare("--prepare", &script.read()?.text)?;
+            // Its variables and errors would tell what it has done.
+            console.shell = Shell::new();
         }
         if let Some(host) = &self.host {
             console.prepare("--on", &format!("Enter-PSSession {}", quoted(host)))?;
@@ -61,6 +71,7 @@ impl Setup {
             console.shell.mount(folder.clone()).map_err(|error| refusal_error("--dir", &error))?;
             console.folder = Some(folder);
         }
+        console.shell.set_blind(self.is_blind);
         console.shell.set_prompts(true);
         console.shell.set_colours(colour::on_stdout());
         console.fit_terminal();

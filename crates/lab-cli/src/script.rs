@@ -27,7 +27,12 @@ impl Order {
     /// The files that it reads.
     pub(crate) fn inputs(&self) -> Vec<Input> {
         let script = if let Source::File(file) = &self.source { Some(file) } else { None };
-        script.into_iter().chain(self.setup.cluster.iter().flat_map(|it| &it.files.inputs)).cloned().collect()
+        script
+            .into_iter()
+            .chain(&self.setup.preparation)
+            .chain(self.setup.cluster.iter().flat_map(|it| &it.files.inputs))
+            .cloned()
+            .collect()
     }
 }
 
@@ -123,10 +128,12 @@ impl Script {
     /// The text, and the options that change what it does. Each machine may have its own folder.
     pub(crate) fn identity(&self) -> String {
         let Order { arguments, setup: Setup { preset, version, host, .. }, on_gap, .. } = &self.order;
+        let preparation = self.order.setup.preparation.as_ref().and_then(|it| it.read().ok());
+        let text = preparation.map(|it| it.text).unwrap_or_default() + &self.text;
         if preset.is_none() && arguments.is_empty() && *on_gap == OnGap::Report {
-            return self.text.clone();
+            return text;
         }
-        format!("{preset:?} {version:?} {host:?} {arguments:?} {on_gap:?}\n{}", self.text)
+        format!("{preset:?} {version:?} {host:?} {arguments:?} {on_gap:?}\n{text}")
     }
 
     /// Runs the script in a new console. Its warnings and non-terminating errors go to standard error.

@@ -369,6 +369,12 @@ pub enum VmFailure {
     ProtectedNetwork,
     /// The host has no working port for a virtual SAN of the VM.
     NoSanPort,
+    /// The host's VMs may not log on as a service (0x80070569).
+    NoLogonRight,
+    /// The VM may not open its virtual disk (0x80070005).
+    DiskAccessDenied,
+    /// Another computer has the address (1049).
+    DuplicateAddress,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]

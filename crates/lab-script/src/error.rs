@@ -105,6 +105,8 @@ pub struct Origin {
     /// The error is non-terminating, unless the action is Stop.
     pub(crate) is_mild: bool,
     mark: Option<Mark>,
+    /// See [`ErrorRecord::on_windows`].
+    windows_message: Option<String>,
 }
 
 impl PartialEq for Thrown {
@@ -118,8 +120,8 @@ impl ErrorRecord {
     pub(crate) fn locate(&mut self, source: &Rc<Source>, command: Option<&'static str>) {
         let origin = self.origin.get_or_insert_default();
         if origin.source.is_none() {
-            let (is_mild, mark) = (self.ends == Ends::Nothing, origin.mark.clone());
-            *origin = Rc::new(Origin { command, source: Some(source.clone()), trace: None, is_mild, mark });
+            let (is_mild, source) = (self.ends == Ends::Nothing, Some(source.clone()));
+            *origin = Rc::new(Origin { command, source, trace: None, is_mild, ..Origin::clone(origin) });
         }
     }
 
@@ -169,6 +171,23 @@ impl ErrorRecord {
         let Some(mark) = cause.mark() else { return self };
         let what = mark.what.or(Some(cause.message));
         ErrorRecord { hint: cause.hint, ..self }.marked(Mark { what, ..mark })
+    }
+
+    /// Gives it the message that Windows would show, where its own tells more than Windows can know.
+    #[must_use]
+    pub fn on_windows(mut self, message: impl Into<String>) -> Self {
+        Rc::make_mut(self.origin.get_or_insert_default()).windows_message = Some(message.into());
+        self
+    }
+
+    /// The error as Windows would show it. A gap keeps its hint, because it tells of the simulation and not of a fault.
+    #[must_use]
+    pub fn without_advice(self) -> Self {
+        let message = self.origin.as_ref().and_then(|it| it.windows_message.clone());
+        let hint = self.hint.clone().filter(|_| self.is_only_gap());
+        // The id of such an error names its cause too.
+        let id = if message.is_some() { "OperationFailed".into() } else { self.id };
+        ErrorRecord { message: message.unwrap_or(self.message), id, hint, rule: None, ..self }
     }
 
     fn marked(mut self, mark: Mark) -> Self {

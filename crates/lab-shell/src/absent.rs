@@ -63,15 +63,7 @@ const COMMANDS: &[Absent] = &[
         "The lab has no counter log files. Get-Counter reads the few counters that the lab models.",
     ),
     (
-        &[
-            "*-ADUser",
-            "*-ADGroup*",
-            "*-ADOrganizationalUnit",
-            "*-ADForest",
-            "Get-ADObject",
-            "New-AD*",
-            "Set-AD*",
-        ],
+        &["*-ADUser", "*-ADGroup*", "*-ADOrganizationalUnit", "*-ADForest", "New-AD*", "Set-AD*"],
         "The lab's directory holds only computer objects, which Get-ADComputer finds.",
     ),
     (

@@ -8,6 +8,10 @@ pub fn error_of(refusal: &Refusal) -> ErrorRecord {
     let error = ErrorRecord::refusal(Category::InvalidOperation, refusal.code(), format!("{words}{refusal}"))
         .hint(refusal.remedy())
         .rule(rule);
+    let error = match crate::windows_view::blind::message_of(refusal) {
+        Some(message) => error.on_windows(message),
+        None => error,
+    };
     // Windows would not refuse, so a script must not be able to hide the error.
     if refusal.rule().contains(" is a simplification") { error.into_gap() } else { error }
 }

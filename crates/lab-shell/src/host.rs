@@ -64,6 +64,8 @@ pub(crate) struct Lab {
     pub(crate) code_page: u16,
     /// See [`crate::Shell::set_strict_properties`].
     pub(crate) has_strict_properties: bool,
+    /// See [`crate::Shell::set_blind`].
+    pub(crate) is_blind: bool,
 }
 
 impl Lab {
@@ -81,6 +83,7 @@ impl Lab {
             misplaced_disks: Vec::new(),
             code_page: 437,
             has_strict_properties: false,
+            is_blind: false,
         }
     }
 
@@ -163,6 +166,7 @@ impl Host for Lab {
         let is_so = object.get(name).is_some_and(|old| old.to_string() == value.to_string());
         let mut remark = match result {
             Err(error) if is_so && error.id.ends_with("NotModelled") => None,
+            Err(error) if self.is_blind => return Err(error.without_advice()),
             other => other?,
         };
         if !preferences.reports_differences(&self.session) {

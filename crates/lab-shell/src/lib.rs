@@ -29,6 +29,7 @@ pub mod shell;
 mod stored;
 
 mod types;
+pub mod windows_view;
 
 pub use cmdlet::weak_point;
 
@@ -42,4 +43,4 @@ pub use lab_script::{
 pub use lab_script::{bind, complete, help, highlight, value};
 pub use remedy::remedy_line;
 pub use shell::{Before, Shell};
-pub use stored::convert_lesson_script;
+pub use stored::{convert_lesson_script, with_windows_parameters};

@@ -49,6 +49,11 @@ impl Shell {
         self.interpreter.host::<Lab>().has_strict_properties = is_strict;
     }
 
+    /// Offers only what Windows shows: errors lose the lab's advice, and the lab's own cmdlets are refused.
+    pub fn set_blind(&mut self, is_blind: bool) {
+        self.interpreter.host::<Lab>().is_blind = is_blind;
+    }
+
     pub fn set_step_limit(&mut self, steps: u64) {
         self.interpreter.set_step_limit(steps);
     }

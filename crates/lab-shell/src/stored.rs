@@ -2,6 +2,7 @@
 
 use std::borrow::Cow;
 
+use lab_script::bind::signature::Kind;
 use lab_script::parse::{CommandCall, command_calls};
 
 use crate::scenario::{BEGIN_REPLAY, END_REPLAY, is_export};
@@ -13,15 +14,22 @@ const FRAME: [(&str, &str); 2] =
 
 /// Today's form of an earlier export. `None` for any other script.
 pub(crate) fn convert_export(script: &str) -> Option<String> {
-    if !is_export(script) || script.contains(BEGIN_REPLAY) {
+    if !is_export(script) {
         return None;
+    }
+    if script.contains(BEGIN_REPLAY) {
+        // Exports name all parameters, so only a partnership can need a change.
+        return script
+            .contains("SRPartnership")
+            .then(|| with_windows_parameters(script))
+            .filter(|it| it != script);
     }
     let convert = |line: &str| match FRAME.iter().find(|(earlier, _)| *earlier == line) {
         Some((_, today)) => (*today).to_owned(),
         None if line.starts_with("Install-WindowsFeature Multipath-IO") => format!("{line} {CLAIM_ISCSI}"),
         None => line.to_owned(),
     };
-    Some(with_pool_update(&Vec::from_iter(script.lines().map(convert)).join("\n")).into_owned())
+    Some(with_windows_parameters(&with_pool_update(&Vec::from_iter(script.lines().map(convert)).join("\n"))))
 }
 
 /// MPIO used to claim iSCSI disks as soon as it was installed.
@@ -135,15 +143,93 @@ pub fn convert_lesson_script(script: &str) -> String {
     let mut additions = Vec::new();
     for call in command_calls(script) {
         let rows = LESSON_1.iter().filter(|it| same_name(it.cmdlet, call.name) && (it.applies)(&call));
-        additions.extend(rows.map(|it| (call.end, it.text)));
+        additions.extend(rows.map(|it| (call.end, format!(" {}", it.text))));
     }
-    lab_script::ops::sort_by_key(&mut additions, |(end, _)| *end);
+    with_windows_parameters(&with_pool_update(&with_insertions(script, additions)))
+}
+
+/// Each insertion is an offset and a text. Those at one offset keep their order.
+fn with_insertions(script: &str, mut insertions: Vec<(usize, String)>) -> String {
+    lab_script::ops::sort_by_key(&mut insertions, |(offset, _)| *offset);
     let (mut converted, mut copied) = (String::new(), 0);
-    for (end, text) in additions {
-        converted.extend([&script[copied..end], " ", text]);
-        copied = end;
+    for (offset, text) in &insertions {
+        converted.extend([&script[copied..*offset], text]);
+        copied = *offset;
     }
-    with_pool_update(&(converted + &script[copied..])).into_owned()
+    converted + &script[copied..]
+}
+
+/// The parameters that these cmdlets took by position up to release 8b322288, in their order then.
+const FORMER_POSITIONS: &[(&[&str], &[&str])] = &[
+    (&["New-ClusterAffinityRule"], &["Name", "RuleType"]),
+    (&["Clear-ClusterDiskReservation"], &["Disk"]),
+    (&["New-ClusterFaultDomain"], &["Name", "Type"]),
+    (&["Add-ClusterFileServerRole"], &["Storage", "Name"]),
+    (&["New-ClusterGroupSet"], &["Name", "Group"]),
+    (&["Get-ClusterGroupSetDependency", "Get-StorageHealthSetting"], &["Name"]),
+    (
+        &["Get-VMHardDiskDrive", "Remove-VMHardDiskDrive"],
+        &["VMName", "ControllerType", "ControllerNumber", "ControllerLocation", "Path"],
+    ),
+    (
+        &[
+            "Remove-VMNetworkAdapter",
+            "Set-VMNetworkAdapter",
+            "Get-VMNetworkAdapterTeamMapping",
+            "Remove-VMNetworkAdapterTeamMapping",
+            "Set-VMNetworkAdapterTeamMapping",
+        ],
+        &["VMName", "Name"],
+    ),
+    (&["Export-VMSnapshot", "Export-VMCheckpoint"], &["VMName", "Name", "Path"]),
+    (&["Add-PhysicalDisk", "Remove-PhysicalDisk"], &["StoragePoolFriendlyName"]),
+    (
+        &["Get-StorageFaultDomain", "Get-StorageFileServer", "Get-StorageJob", "Get-StorageNode"],
+        &["FriendlyName"],
+    ),
+    (&["Set-StorageHealthSetting"], &["Name", "Value"]),
+    (&["Disable-StorageMaintenanceMode", "Enable-StorageMaintenanceMode"], &["InputObject"]),
+    (
+        &["Get-SRGroup", "Remove-SRGroup", "Set-SRGroup", "Suspend-SRGroup", "Sync-SRGroup"],
+        &["Name", "ComputerName"],
+    ),
+];
+
+/// A script of a lesson in the format `lesson 2`, in today's terms: it names the arguments whose positions have changed,
+/// and lets the lab find a partnership that is not named in full.
+pub fn with_windows_parameters(script: &str) -> String {
+    let mut insertions = Vec::new();
+    for call in command_calls(script) {
+        insertions.extend(names_for_positions(&call));
+        let is_of_partnership =
+            ["Set-SRPartnership", "Remove-SRPartnership"].iter().any(|it| same_name(it, call.name));
+        let is_named =
+            ["SourceRGName", "DestinationComputerName", "DestinationRGName"].iter().all(|it| call.has(it));
+        if is_of_partnership && !is_named && !call.is_piped && !call.has("FindPartnership") {
+            insertions.push((call.end, " -FindPartnership".into()));
+        }
+    }
+    with_insertions(script, insertions)
+}
+
+/// Nothing if each argument still reaches its parameter.
+fn names_for_positions(call: &CommandCall<'_>) -> Vec<(usize, String)> {
+    let row = FORMER_POSITIONS.iter().find(|(cmdlets, _)| cmdlets.iter().any(|it| same_name(it, call.name)));
+    let Some((former, cmdlet)) =
+        row.and_then(|row| Some((row.1, lab_script::cmdlet::find(crate::cmdlet::all(), call.name)?)))
+    else {
+        return Vec::new();
+    };
+    let is_switch = |given: &str| {
+        let begins = |name: &str| name.get(..given.len()).is_some_and(|it| same_name(it, given));
+        cmdlet.signature.iter().any(|it| it.kind == Kind::Switch && begins(it.name))
+            || ["WhatIf", "Verbose"].into_iter().any(begins)
+    };
+    let position = |name: &str| cmdlet.signature.iter().find(|it| it.name == name)?.position;
+    let open = (0..).zip(former).filter(|(_, name)| !call.has(name));
+    let bound = Vec::from_iter(call.positional_arguments(&is_switch).into_iter().zip(open));
+    let has_moved = bound.iter().any(|(_, (at, name))| position(name) != Some(*at));
+    bound.into_iter().filter(|_| has_moved).map(|(offset, (_, name))| (offset, format!("-{name} "))).collect()
 }
 
 #[cfg(test)]
@@ -174,6 +260,26 @@ mod tests {
         ] {
             let converted = convert_lesson_script(&format!("Test-Cluster {last} # why"));
             assert_eq!(converted, format!("Test-Cluster {last} -RequireSharedDisk # why"));
+        }
+    }
+
+    #[test]
+    fn arguments_whose_position_has_changed_get_their_names() {
+        let cases = [
+            ("Suspend-SRGroup RG2 -Force", "Suspend-SRGroup -Name RG2 -Force"),
+            ("Sync-SRGroup -Force 'RG 2' HV1", "Sync-SRGroup -Force -Name 'RG 2' -ComputerName HV1"),
+            ("Get-SRGroup -Name RG1 HV1", "Get-SRGroup -Name RG1 -ComputerName HV1"),
+            ("New-ClusterGroupSet -Name A B, C", "New-ClusterGroupSet -Name A -Group B, C"),
+            ("Get-VMHardDiskDrive SQL1", "Get-VMHardDiskDrive SQL1"),
+            (
+                "Remove-SRPartnership -SourceRGName RG1",
+                "Remove-SRPartnership -SourceRGName RG1 -FindPartnership",
+            ),
+            ("$it | Remove-SRPartnership", "$it | Remove-SRPartnership"),
+        ];
+        for (stored, converted) in cases {
+            assert_eq!(with_windows_parameters(stored), converted);
+            assert_eq!(with_windows_parameters(converted), converted);
         }
     }
 

@@ -114,7 +114,7 @@ pub fn node_status(world: &World, node: NodeId, host: HostId) -> NodeStatus {
                 service.database().is_some_and(|db| nodes(db).contains(node))
             };
             let hears =
-                |here| world.cluster_networks().any(|network| world.cluster_path(host, here, network));
+                |here| world.cluster_networks().any(|network| world.heartbeat_path(host, here, network));
             match own {
                 _ if is_in(Database::quarantined) => NodeStatus::Quarantined,
                 _ if is_in(Database::isolated) => NodeStatus::Isolated,

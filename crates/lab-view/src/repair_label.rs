@@ -14,17 +14,25 @@ use crate::record::target_name;
 const CLEARING: &[(&str, &str, &str)] = &[
     ("ArrayDown", "Switch {it} on", "The array {it} is back online."),
     ("BackupRunning", "End the backup of {it}", "The backup of {it} ended."),
+    ("ClusterPortBlocked", "Open port 3343 on {it}", "The firewall of {it} no longer drops port 3343."),
     ("DirectoryDown", "Bring the domain back", "The domain controllers of {it} are no longer down."),
     (
         "DirtyRegionLogFull",
         "Empty the dirty region log",
         "The dirty region log of a volume of {it} was emptied.",
     ),
+    ("DiskAccessDenied", "Let {it} open its disk file", "{it} is no longer denied its virtual disk."),
     ("DnsDenied", "Let {it} register its name", "DNS stopped refusing the names of {it}."),
     ("DriveFailed", "Replace the drive {it}", "The drive {it} is no longer marked as failed."),
     ("DriveLost", "Put the drive {it} back", "The drive {it} is no longer marked as pulled."),
     ("DriveSlow", "Bring the drive {it} back to speed", "The drive {it} is no longer slow."),
+    ("DuplicateAddress", "Free the address of {it}", "The address of {it} is no longer a duplicate."),
     ("GuestHung", "End the guest hang of {it}", "The guest of {it} no longer hangs."),
+    (
+        "LogonRightRemoved",
+        "Restore the logon right on {it}",
+        "The VMs of {it} no longer lack the logon right.",
+    ),
     (
         "NameDeleted",
         "Restore the computer object of {it}",
@@ -47,6 +55,7 @@ const CLEARING: &[(&str, &str, &str)] = &[
     ),
     ("VmPaused", "End the pause of {it}", "{it} is no longer paused."),
     ("VmStuck", "End the worker hang of {it}", "The worker process of {it} no longer hangs."),
+    ("WitnessAccessDenied", "Let {it} use its witness share", "The witness share no longer refuses {it}."),
     ("WitnessLost", "Bring the witness back", "The witness outage in {it} ended."),
 ];
 

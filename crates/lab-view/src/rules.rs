@@ -375,6 +375,26 @@ const COMMON: &[Rule] = &[
         "“Set up hosts for live migration without Failover Clustering”, windowsserverdocs",
     ),
     rule(
+        "changes §2",
+        "The cluster’s computer object needs the right to write on the witness share. Without it, the witness fails with event 1564 and error 5.",
+        "Microsoft’s guide to troubleshooting the witness resource, SupportArticles-docs",
+    ),
+    rule(
+        "changes §3",
+        "An address that another computer uses does not come online, with event 1049. The name that depends on it stays offline.",
+        "Microsoft’s guide to an IP address that cannot be brought online, SupportArticles-docs",
+    ),
+    rule(
+        "changes §4",
+        "VMs log on as a service. If a policy removes that right, they neither start on the host nor move to it, with error 0x80070569.",
+        "KB 2779204, SupportArticles-docs",
+    ),
+    rule(
+        "changes §5",
+        "Each VM has an account of its own, which needs access to its virtual disks. Without it, a start fails with error 0x80070005.",
+        "KB 2249906, SupportArticles-docs",
+    ),
+    rule(
         "updating §1",
         "Cluster-Aware Updating drains, patches, restarts and resumes one node at a time. A node that is down, cannot be drained or does not come back within 15 minutes counts as failed. The run stops when more than MaxFailedNodes have failed. The default is about a third of the nodes.",
         "“Cluster-Aware Updating overview” and “advanced options”, windowsserverdocs",

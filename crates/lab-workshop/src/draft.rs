@@ -130,7 +130,7 @@ impl Draft {
             if solution_cost == "none" { String::new() } else { format!("solution-cost: {solution_cost}\n") };
         let title = one_line(&self.title).replace(" # ", " #");
         let mut text = format!(
-            "---\nwolfpack: lesson 2\ntitle: {title}\nminutes: 15\nvariants: {variants}\nhints: {help}\n{cost}---\n"
+            "---\nwolfpack: lesson 3\ntitle: {title}\nminutes: 15\nvariants: {variants}\nhints: {help}\n{cost}---\n"
         );
         text += &block("start", &self.with_variant_seed(timed_script(start)));
         text += &format!("\n{}\n", as_prose(self.task.trim()));

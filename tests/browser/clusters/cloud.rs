@@ -2,7 +2,7 @@
 
 use lab_tests::browser::in_browser;
 
-use crate::helpers::{escape, open_tab, press, type_line, wait_for_parts};
+use crate::helpers::{escape, open_tab, press, type_line, unfold_details, wait_for_parts};
 
 #[test]
 fn cloud_panel_explains_each_stale_record_after_a_host_failure() {
@@ -38,6 +38,8 @@ fn s4_09_s4_10_s4_11_s4_13_s4_14_cloud_lab_shows_the_details_of_its_failover_clu
         assert!(missing.is_empty(), "{missing:?} in {text}");
         tab.css("#tab-datacenter").click();
         tab.css("#diagram-lun-1").click();
+        tab.find("heading", "Volume1");
+        unfold_details(tab);
         tab.wait_for_text("Remove from Cluster Shared Volumes");
         type_line(tab, "(Get-WindowsFeature Failover-Clustering -ComputerName HV13).InstallState");
         tab.wait_for_text("Installed");

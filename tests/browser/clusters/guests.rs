@@ -30,7 +30,8 @@ fn the_wizard_builds_a_guest_cluster_whose_service_is_back_within_15_seconds() {
         open_tab(tab, "quorum");
         tab.wait_for_text("2 of 3 votes are present, and 2 are needed. Voting: G1");
         open_tab(tab, "lists");
-        tab.wait_for_text("G1 on HV1");
+        tab.find("button", "Nodes").click();
+        tab.wait_for_script("document.querySelector('.manager-grid')?.textContent.includes('G1')");
     });
 }
 

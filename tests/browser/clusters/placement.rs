@@ -2,7 +2,7 @@
 
 use lab_tests::browser::in_browser;
 
-use crate::helpers::{escape, open_tab, press, show_panel, type_line, wait_for_parts};
+use crate::helpers::{escape, open_tab, press, press_in_more, show_panel, type_line, wait_for_parts};
 
 #[test]
 fn cluster_explains_a_placement_then_is_updated_and_destroyed() {
@@ -47,7 +47,7 @@ fn phone_shows_the_windows_version_and_its_differences_from_others() {
         tab.goto("#cloud");
         wait_for_parts(tab);
         tab.resize(390, 844);
-        tab.find("button", "Version: 2012 R2").click();
+        press_in_more(tab, "Version of Windows");
         tab.wait_for_text("You cannot change the version here");
         tab.css(".version-list summary").click();
         tab.wait_for_text("Live migration without a domain");

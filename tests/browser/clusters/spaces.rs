@@ -4,8 +4,8 @@ use lab_lessons::{Lesson, Opening};
 use lab_tests::browser::{Setup, Tab, in_browser, in_browser_with};
 
 use crate::helpers::{
-    assert_accessible_everywhere, fill, open_empty_datacenter, open_tab, select_in_tree, type_line,
-    wait_for_parts,
+    assert_accessible_everywhere, fill, open_empty_datacenter, open_tab, select_object, type_line,
+    unfold_details, wait_for_parts,
 };
 
 fn assert_no_san(tab: &Tab) {
@@ -26,7 +26,7 @@ fn a_failed_drive_is_repaired_across_a_page_reload() {
         for (row, text) in
             [("array-0", "The pool needs at least half"), ("lun-0", "Volume1"), ("host-0", "N1")]
         {
-            select_in_tree(tab, row);
+            select_object(tab, row);
             tab.wait_for_text(text);
             assert_no_san(tab);
         }
@@ -50,8 +50,9 @@ fn s2d_wizards_show_the_capacity_and_fault_tolerance_of_each_design() {
     in_browser(|tab| {
         open_empty_datacenter(tab);
         type_line(tab, "Use-LabPreset s2d -Nodes 3 -Bare");
-        select_in_tree(tab, "cluster");
-        tab.css(".part-side details:last-of-type > summary").click();
+        select_object(tab, "cluster");
+        tab.css(".part-side").find("heading", "CLUSTER1");
+        unfold_details(tab);
         tab.css(".part-side").find("button", "Enable Storage Spaces Direct…").click();
         tab.wait_for_text("24 TB of drives hold");
         tab.wait_for_text("quorums lost");

@@ -3,7 +3,7 @@
 use lab_tests::browser::{Tab, in_browser, in_troubled_browser};
 
 use crate::helpers::{
-    cut_power, link_of, open_lab_to_break, select_in_tree, stored, type_line, wait_for_no_power,
+    cut_power, link_of, open_lab_to_break, select_object, stored, type_line, wait_for_no_power,
 };
 
 /// Runs before the page's own scripts.
@@ -71,7 +71,7 @@ fn stored_run_link(tab: &Tab) -> String {
 /// Cuts off a host in a paused lab. Returns the link once the run is saved.
 fn lab_with_a_command(tab: &Tab) -> String {
     open_lab_to_break(tab);
-    select_in_tree(tab, "host-0");
+    select_object(tab, "host-0");
     tab.find("button", "Cut power to HV1").click();
     let link = link_of(tab);
     tab.wait_until("the run that is kept is the run that is shared", |tab| stored_run_link(tab) == link);
@@ -103,7 +103,7 @@ fn reloaded_lab_resumes_its_run_even_after_visiting_another_lab() {
         tab.wait_until("it is open", |tab| tab.has("button", "Share"));
         assert!(tab.address().ends_with("#break"), "{}", tab.address());
         assert_eq!(link_of(tab), link, "the same run, to the last digit of its check");
-        select_in_tree(tab, "host-1");
+        select_object(tab, "host-1");
         tab.find("button", "Cut power to HV2").click();
         let more = link_of(tab);
         tab.reload();
@@ -125,7 +125,7 @@ fn previous_run_stays_on_the_front_page_until_it_is_removed() {
         let first = lab_with_a_command(tab);
         tab.goto("#free");
         tab.wait_until("another lab is open", |tab| tab.has("button", "Run"));
-        select_in_tree(tab, "host-1");
+        select_object(tab, "host-1");
         tab.find("button", "Cut power to HV2").click();
         tab.wait_until("it is kept, too", |tab| {
             !stored_run_link(tab).is_empty() && stored_run_link(tab) != first
@@ -209,7 +209,7 @@ fn crash_page_shows_this_tabs_run_up_to_its_last_command() {
             type_line(tab, "New-LabHost OTHER");
             tab.wait_until("the other run is the last one", |tab| stored(tab, "run").contains("OTHER"));
         });
-        select_in_tree(tab, "host-1");
+        select_object(tab, "host-1");
         tab.script("window.cut = arguments[0]", &[tab.find("button", "Cut power to HV2").as_argument()]);
         crash(tab, "cut.click()");
         let text = tab.css("#crash-journal").text();

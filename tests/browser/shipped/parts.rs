@@ -8,7 +8,7 @@ use lab_tests::browser::{Key, Response, Setup, Tab, in_browser, in_browser_with}
 
 use crate::first_minute::open_running_migration;
 use crate::helpers::{
-    EXERCISE, assert_all_parts_work, html, link_of, press, show_panel, type_line, wait_for_parts,
+    EXERCISE, assert_all_parts_work, html, link_of, open_tab, press, show_panel, type_line, wait_for_parts,
     wait_until_cached,
 };
 
@@ -33,6 +33,8 @@ const VISITS: [Visit; 10] = [
         tab.wait_for_script(
             "document.getElementById('console-input').value.includes('Add-ClusterSharedVolume')",
         );
+        open_tab(tab, "lists");
+        tab.css(".manager [role=grid]");
         show_panel(tab, "editor");
         wait_for_parts(tab);
     }),

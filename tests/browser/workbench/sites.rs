@@ -3,7 +3,7 @@
 use lab_tests::browser::{Pointer, in_browser};
 
 use super::Builder;
-use crate::helpers::{look_at, open_tab, press, select_in_tree, set_speed};
+use crate::helpers::{look_at, open_tab, press, select_object, set_speed};
 
 #[test]
 fn a_vm_is_replicated_by_hand_and_fails_over_when_its_site_is_lost() {
@@ -31,13 +31,13 @@ fn a_vm_is_replicated_by_hand_and_fails_over_when_its_site_is_lost() {
         tab.assert_accessible();
 
         open_tab(tab, "datacenter");
-        select_in_tree(tab, "vm-1");
+        select_object(tab, "vm-1");
         set_speed(tab, 1_000_000);
         tab.wait_for_text("Replica, replicating");
         set_speed(tab, 10_000);
-        select_in_tree(tab, "site-0");
+        select_object(tab, "site-0");
         press(tab, "Lose the site");
-        select_in_tree(tab, "vm-1");
+        select_object(tab, "vm-1");
         tab.wait_for_text("Data at risk");
         press(tab, "Failover");
         tab.wait_for_text("Replica, failed over");

@@ -394,7 +394,7 @@ fn script_command(name: &'static str, about: &'static str, examples: &str) -> Co
         .arg(flag("strict", "Exit with 1, not 3, if the script meets a gap in the lab"))
 }
 
-fn setup_options() -> [Arg; 5] {
+fn setup_options() -> [Arg; 7] {
     [
         preset(),
         option("era", "VERSION", "").help("The preset's version of Windows Server; 2022 by default"),
@@ -406,6 +406,15 @@ fn setup_options() -> [Arg; 5] {
         )
         .value_hint(ValueHint::DirPath),
         flag("allow-delete", "Let a clean run delete, move, empty or copy over files that exist in --dir"),
+        path_option(
+            "prepare",
+            "FILE.ps1",
+            "Run this script first, without its output, to build or break the lab",
+        ),
+        flag(
+            "blind",
+            "Show only what Windows shows: no advice, and no cmdlet of the lab that shows or mends a fault",
+        ),
     ]
 }
 

@@ -246,7 +246,16 @@ impl<'a> Given<'a> {
         if allows_delete && dir.is_none() {
             return Err(usage("--allow-delete needs a working folder; add --dir FOLDER"));
         }
-        let setup = Setup { preset, version, host, dir, allows_delete, cluster: self.own_cluster()? };
+        let setup = Setup {
+            preset,
+            version,
+            host,
+            dir,
+            allows_delete,
+            preparation: self.path("prepare")?.map(|it| Input::File(it.into())),
+            is_blind: self.has("blind"),
+            cluster: self.own_cluster()?,
+        };
         if !setup.has_lab() && (setup.version.is_some() || setup.host.is_some()) {
             let option = if setup.host.is_some() { "--on" } else { "--era" };
             return Err(usage(format!(
@@ -374,8 +383,16 @@ impl<'a> Given<'a> {
         let cluster = match script {
             Some(source) => {
                 let version = self.one("era").filter(|_| preset.is_some());
-                let setup =
-                    Setup { preset, version, host: None, dir: None, allows_delete: false, cluster: None };
+                let setup = Setup {
+                    preset,
+                    version,
+                    host: None,
+                    dir: None,
+                    allows_delete: false,
+                    preparation: None,
+                    is_blind: false,
+                    cluster: None,
+                };
                 let (arguments, on_gap) = (Vec::new(), OnGap::Report);
                 plan::Cluster::Script(
                     script::Order { source, arguments, setup, on_gap, is_seed_given: false },

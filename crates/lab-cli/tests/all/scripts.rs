@@ -260,3 +260,15 @@ fn the_id_of_a_node_is_text_in_a_script_and_a_number_in_the_json() {
         crate::folder::Folder::new("id").answer(&["-c", script, "--preset", "two-node-csv", "--json"], "");
     assert!(printed.contains("true,") && printed.contains(r#""ID":2,"#), "{printed}");
 }
+
+#[test]
+fn a_blind_run_starts_in_the_lab_that_another_script_has_broken() {
+    let folder = Folder::new("blind");
+    folder.write(
+        "break.ps1",
+        "Use-LabPreset cluster; $secret = 'N2'; Invoke-LabFault HostPowerLost $secret; Wait-Lab 5m",
+    );
+    let words =
+        ["run", "--prepare", "break.ps1", "--blind", "-c", "\"$secret$((Get-ClusterNode N2).State)\""];
+    assert_eq!(folder.answer(&words, ""), ("Down\n".into(), String::new(), 0));
+}

@@ -5,7 +5,7 @@ use lab_kernel::Record;
 use lab_units::{GroupId, HostId, LunId};
 use lab_world::Event;
 use lab_world::event::VmStop;
-use lab_world::fault::{Fault, FaultTarget, NODE_HUNG, NODE_SLOW};
+use lab_world::fault::{Fault, FaultTarget, NODE_HUNG, NODE_SLOW, TROUBLE, WITNESS_ACCESS_DENIED};
 use lab_world::sites::Member;
 
 use super::main_cause::{Lookback, MaybeRecord};
@@ -31,6 +31,10 @@ impl<'a> Lookback<'a> {
         let may_be_witness = lun.is_none_or(|lun| self.world.csvs.values().all(|csv| csv.lun != lun));
         let at = |fault: &Fault| match fault.target {
             FaultTarget::Host(_) if [NODE_SLOW, NODE_HUNG].contains(&fault.name) && !may_be_witness => false,
+            FaultTarget::Host(_) if TROUBLE.contains(&fault.name) => false,
+            FaultTarget::Cluster(id) if fault.name == WITNESS_ACCESS_DENIED => {
+                may_be_witness && id == self.world.cluster_id()
+            }
             FaultTarget::Host(id) => id == host || id == self.world.host_under(host),
             FaultTarget::Array(id) => Some(id) == array,
             FaultTarget::Network(network) => portal(network),

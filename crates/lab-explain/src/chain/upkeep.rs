@@ -76,12 +76,15 @@ impl<'a> Lookback<'a> {
             VmFailure::NameAccount => fault::NAME_DELETED,
             VmFailure::Dns => fault::DNS_DENIED,
             VmFailure::NoDirectory => fault::DIRECTORY_DOWN,
+            VmFailure::NoLogonRight => fault::LOGON_RIGHT_REMOVED,
+            VmFailure::DiskAccessDenied => fault::DISK_ACCESS_DENIED,
+            VmFailure::DuplicateAddress => fault::DUPLICATE_ADDRESS,
             _ => "",
         };
         self.newest(&|event| match (event, failure) {
             (Event::FaultInjected(fault), _) => {
                 fault.name == name
-                    && (matches!(fault.target, FaultTarget::Cluster(_))
+                    && (matches!(fault.target, FaultTarget::Cluster(_) | FaultTarget::Host(_))
                         || vm.map(FaultTarget::Vm) == Some(fault.target))
             }
             (Event::Upkeep(UpkeepEvent::Trust(_, TrustChange::Clock(seconds))), VmFailure::ClockSkew) => {

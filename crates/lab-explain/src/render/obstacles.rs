@@ -15,8 +15,8 @@ const MAX_TOLD: usize = 3;
 /// A failure that has an event of its own, which names it as a cause.
 pub(super) const fn is_logged(obstacle: &Obstacle) -> bool {
     use Blocked::{
-        AdapterDisabled, ArrayDown, CablePulled, CannotReceive, CannotSend, Cut, HostOff, LunDown, LunMasked,
-        NoAdapter, NoSession, NoUplink, StoragePathsLost, SwitchDown,
+        AdapterDisabled, ArrayDown, CablePulled, CannotReceive, CannotSend, ClusterPortBlocked, Cut, HostOff,
+        LunDown, LunMasked, NoAdapter, NoSession, NoUplink, StoragePathsLost, SwitchDown,
     };
     matches!(
         obstacle,
@@ -27,6 +27,7 @@ pub(super) const fn is_logged(obstacle: &Obstacle) -> bool {
                 | CablePulled(_)
                 | CannotSend(_)
                 | CannotReceive(_)
+                | ClusterPortBlocked(_)
                 | NoUplink(_)
                 | SwitchDown(_)
                 | Cut { .. }
@@ -115,6 +116,7 @@ fn path_sentence(world: &World, obstacle: Blocked) -> Option<String> {
         Blocked::CablePulled(id) => format!("{} is unplugged.", nic(id)?),
         Blocked::CannotSend(id) => format!("{} cannot send.", nic(id)?),
         Blocked::CannotReceive(id) => format!("{} cannot receive.", nic(id)?),
+        Blocked::ClusterPortBlocked(id) => format!("The firewall of {} drops port 3343.", host(id)),
         Blocked::NoUplink(id) => {
             format!("{} is on a virtual switch that does not lead to its network.", nic(id)?)
         }

@@ -30,11 +30,11 @@ fn every_setting(figure: &dyn Figure) -> Vec<Settings> {
 /// Checks the end of every chapter, where a key press stops.
 fn assert_one_count(address: &str) {
     let mut player = open(address);
-    let track = player.track().unwrap().clone();
+    let track = player.track().expect("the figure has a track").clone();
     for index in 0..track.chapters.len() {
         player.scrub(track.places(index).1);
         let counts = counts_in_the_lab(&player);
-        let spoken = player.draw((1_568, 900)).unwrap().spoken;
+        let spoken = player.draw((1_568, 900)).expect("it can be drawn").spoken;
         let place = format!("{address}, chapter {index}: {} / {spoken}", sentence(&player));
         let mut expected: Vec<_> = counts.iter().map(|side| (side.held().0, side.total().0)).collect();
         assert!(fractions(sentence(&player)).iter().all(|it| expected.contains(it)), "{place}");
@@ -52,7 +52,10 @@ fn assert_one_count(address: &str) {
 
 /// The sides of each run, as the lab counts them after "Open in the lab".
 fn counts_in_the_lab(player: &Player) -> Vec<VoteCount> {
-    let opened = player.runs().iter().map(|run| link::open(&link::encode(&run.session).unwrap()).unwrap());
+    let opened = player
+        .runs()
+        .iter()
+        .map(|run| link::open(&link::encode(&run.session).expect("it fits a link")).expect("it opens"));
     opened.flat_map(|lab| sides(lab.session.world())).collect()
 }
 

@@ -43,8 +43,10 @@ pub(crate) struct ClusterLog {
     has_head: bool,
     /// At least one line can only be the cluster's.
     is_certain: bool,
-    /// Whether all lines so far have the form of the lab's Get-ClusterLog.
+    /// Whether all lines so far are in the lab's own words, as earlier releases wrote them.
     is_from_lab: Option<bool>,
+    /// Whether the lab's Get-ClusterLog, of any release, has written a line.
+    has_line_of_lab: bool,
     /// The ids with which lines are signed, and the latest one as a name. A paste can mix the lines of several nodes.
     signers: BTreeMap<u32, Source>,
     signer: Option<String>,
@@ -100,7 +102,7 @@ impl ClusterLog {
 
     /// Why its story may lack the first cause.
     pub(crate) fn caveat(&self) -> Option<String> {
-        self.is_from_lab?.then(|| FROM_LAB.to_owned())
+        self.has_line_of_lab.then(|| FROM_LAB.to_owned())
     }
 
     pub(crate) fn is_caveat(note: &str) -> bool {
@@ -185,6 +187,7 @@ impl ClusterLog {
     }
 
     fn read_line(&mut self, number: u32, text: &str, line: &LogLine<'_>) {
+        self.has_line_of_lab |= text.contains(super::log_line::NO_THREAD);
         let of_lab = words_of_lab(text, line.message);
         self.is_from_lab = Some(self.is_from_lab != Some(false) && of_lab.is_some());
         self.now = line.at.map(|at| self.with_date(at)).or(self.now);

@@ -3,7 +3,6 @@
 use serde_json::{Value, json};
 
 use super::FactKind::{self, *};
-use super::log_line::{LogLine, words_of_lab};
 use super::{Kinds, Time};
 use crate::Source;
 
@@ -41,8 +40,7 @@ impl Fact {
 
     /// Whether it is a line of the lab's own `Get-ClusterLog`, which has no process or thread.
     pub fn is_from_lab(&self) -> bool {
-        let text = &self.source.text;
-        words_of_lab(text, LogLine::of(text).message).is_some()
+        self.source.text.contains(super::log_line::NO_THREAD)
     }
 
     /// Whether a drive of a pool failed or was lost. Storage Spaces also logs this for each drive of a node that restarts
@@ -58,7 +56,8 @@ impl Fact {
 
     /// Whether it says that the drive is in this node, as the lab's own events do.
     pub fn names_drive_of(&self, node: &str) -> bool {
-        self.is_of_drive() && self.source.text.contains(&format!(" of {node} "))
+        let is_named = |end| self.source.text.contains(&format!(" of {node}{end}"));
+        self.is_of_drive() && [' ', '.'].into_iter().any(is_named)
     }
 
     /// Only the fields that the file gives.

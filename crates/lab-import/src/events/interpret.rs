@@ -6,6 +6,7 @@ use super::log_line::resource_words;
 use super::pattern::{CLUSTERING, LAB_TABLE, Pattern, TABLE, Values};
 use super::{ABOUT_NODE, EventRecord, Fact, LogLine, OF_LINK, Time, has_any, short_name};
 use crate::events::FactKind::*;
+use crate::inventory::roles::vm_of_resource;
 use crate::log::Level;
 
 const CLUSTER: [&str; 7] = ["cluster", "clúster", "clussvc", "кластер", "클러스터", "群集", "クラスター"];
@@ -84,9 +85,10 @@ pub(super) fn event(record: &EventRecord, at: Time) -> Option<Fact> {
     fact.about = fact.about.take().or_else(|| match fact.says {
         LinkDown | LinkUp => adapter(record),
         HeartbeatsMissed | RouteDown => remote_address(&record.message),
-        MigrationFailed => {
-            names.first().map(|name| (*name).to_owned()).or_else(|| line_of_lab(&message, at)?.about)
-        }
+        MigrationFailed => names
+            .first()
+            .map(|name| vm_of_resource(name).unwrap_or(name).to_owned())
+            .or_else(|| line_of_lab(&message, at)?.about),
         _ => None,
     });
     // The lab's messages quote no names, and most exports drop an event's values.
@@ -214,6 +216,8 @@ fn fact(pattern: &Pattern, values: &Values<'_>, at: Time, names: &[&str]) -> Fac
         HeartbeatsMissed | RouteDown | AllRoutesDown | AddressLost => address,
         ConnectionLost | ConnectFailed | WitnessWon | ShutdownInOrder | DrainFailed => node,
         _ if ABOUT_NODE.contains(&says) => node,
+        // Some events name the VM, and others its resource.
+        MigrationFailed => |text| vm_of_resource(text).unwrap_or(text).trim_matches('\''),
         _ => |text| text.trim_matches('\''),
     };
     let ids = value("members", str::trim).unwrap_or_default();

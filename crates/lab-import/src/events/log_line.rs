@@ -6,7 +6,7 @@ use super::time::DAY;
 use super::{Time, after, between};
 use crate::log::Level;
 
-const NO_THREAD: &str = "00000000.00000000";
+pub(super) const NO_THREAD: &str = "00000000.00000000";
 /// The level is among this many first words.
 const HEAD_WORDS: usize = 6;
 /// These components begin a line with the id of its writer.
@@ -95,7 +95,7 @@ impl<'a> LogLine<'a> {
     }
 }
 
-/// The message of a line without its component, if the lab's own `Get-ClusterLog` wrote the line.
+/// The message of a line without its component, if `Get-ClusterLog` of an earlier release wrote the line in the lab's words.
 pub(super) fn words_of_lab<'a>(line: &str, message: &'a str) -> Option<&'a str> {
     message.strip_prefix("[System] ").filter(|_| line.starts_with(NO_THREAD))
 }

@@ -217,7 +217,11 @@ impl<'a> Group<'a> {
     fn is_first_start(&self) -> bool {
         let mut started = BTreeMap::new();
         self.first().index == 0
-            && self.first().is([ServiceRunning, RestartAsked])
+            && self
+                .entries
+                .iter()
+                .find(|it| harm_of(it).is_some())
+                .is_some_and(|it| it.is([ServiceRunning, RestartAsked]))
             && self.entries.iter().all(|it| match it.says {
                 // Installing the features restarts a host before it has a service to stop.
                 RestartAsked => started.is_empty(),

@@ -3,7 +3,7 @@
 use super::roles::role_of;
 use super::rules::is_of_array;
 use super::*;
-use crate::events::short_name;
+use crate::events::{short_name, status};
 use crate::inventory::roles::vm_of_resource;
 
 pub(super) const NETWORK: &[FactKind] = &[NetworkDown, NetworkPartitioned, LinkDown, InterfaceFailed];
@@ -182,14 +182,19 @@ fn disks(timeline: &Timeline<'_>, burst: &Burst<'_>) -> Vec<String> {
     names.iter().filter(|name| !is_second(name)).cloned().collect()
 }
 
+/// Each new try of a failed disk logs these again.
+fn is_logged_at_retries(entry: &Entry<'_>) -> bool {
+    entry.is(ResourceFailed) || matches!(entry.id, Some(5150 | 1069 | 1034))
+}
+
 /// Whether it only says again that volumes stay failed (5150). A volume that had worked would pause first.
 pub(super) fn is_retry_of_volume(timeline: &Timeline<'_>, burst: &Burst<'_>) -> bool {
     let earlier = timeline.all[..burst[0].index].iter().rev();
     let down = earlier.take_while(|it| !it.is([ResourceOnline, CsvNormal]));
     let known = BTreeSet::from_iter(down.map(|it| (it.says, it.id, &it.about)));
-    burst.iter().all(|it| {
-        it.is(STORAGE) && matches!(it.id, Some(5150 | 1069)) && known.contains(&(it.says, it.id, &it.about))
-    })
+    burst
+        .iter()
+        .all(|it| it.is(STORAGE) && is_logged_at_retries(it) && known.contains(&(it.says, it.id, &it.about)))
 }
 
 /// Each change of the votes tries a dead witness again.
@@ -473,7 +478,13 @@ pub(super) fn earlier_error(timeline: &Timeline<'_>, causes: &[Cause]) -> Option
         Vec::from_iter(cited.filter(|it| it.is(ResourceError) && it.has_meaning()).map(|it| it.quote()));
     let earlier =
         timeline.of_kinds(ResourceError).filter(|it| it.at.has_date() && it.at.plus(EPISODE) < failure.from);
-    let burst = Vec::from_iter(earlier.filter(|it| quotes.contains(&it.quote())));
+    // A failed migration gives only the status of the error that stops it.
+    let meaning = |it: &Entry<'_>| status::find(&it.source.text).map(|it| it.1);
+    let statuses = Vec::from_iter(timeline.cited(&failure.claim).of(MigrationFailed).filter_map(meaning));
+    let is_same = |it: &&Entry<'_>| {
+        quotes.contains(&it.quote()) || meaning(it).is_some_and(|it| statuses.contains(&it))
+    };
+    let burst = Vec::from_iter(earlier.filter(is_same));
     let first = burst.first()?;
     let on = Vec::from_iter(role_of(timeline, first));
     Some(quoted_cause(&burst, RootCause::RoleFailed, false, on))
@@ -580,7 +591,7 @@ pub(super) fn lost_volume_behind<'a>(timeline: &'a Timeline<'a>, burst: &Burst<'
     let is_sequel = |entry: &&'a Entry<'a>| match entry.about.as_deref() {
         // A volume that had worked would pause first, which is another event.
         Some(name) if entry.is(STORAGE) || timeline.is_disk(name) => {
-            matches!(entry.id, Some(5150 | 1069)) && known.contains(timeline.folder_of(name))
+            is_logged_at_retries(entry) && known.contains(timeline.folder_of(name))
         }
         _ => {
             entry.is(ResourceFailed)

@@ -675,7 +675,7 @@ impl<'a> Diagnosis<'a> {
         let later = self.timeline.since(self.noticed.plus(-25));
         let mut late = later
             .filter(|it| it.writer == self.absence.node)
-            .skip_while(|it| it.at.plus(4) < missed && it.is(OF_ROLES))
+            .skip_while(|it| it.at.plus(4) < missed && it.is((OF_ROLES, [WitnessWon])))
             .take(2)
             .take_while(|it| missed.plus(5) < it.at && it.is([CutOff, ServiceStopped]));
         late.find(|it| it.id == Some(1006) && self.earlier_cut().is_none_or(|cut| cut.at >= it.at))

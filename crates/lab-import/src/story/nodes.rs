@@ -136,7 +136,7 @@ fn ids_by_coincidence(facts: &[Fact]) -> BTreeMap<String, String> {
         let id: u32 = view.detail.as_ref()?.parse().ok()?;
         let near =
             facts[place.saturating_sub(20)..].iter().take(40).filter(|it| is_within(it.at, view.at, 3));
-        let losses = near.filter(|it| it.on == view.on && it.is([NodeRemoved, ConnectionLost]));
+        let losses = near.filter(|it| it.on == view.on && it.is([NodeRemoved, NodeEvicted, ConnectionLost]));
         let names: BTreeSet<_> = losses.flat_map(|it| &it.about).filter(|name| !Nodes::is_id(name)).collect();
         Some((node_with_id(id), single_item(names.into_iter())?.clone()))
     };

@@ -24,7 +24,7 @@ pub(super) fn own_errors<'a>(timeline: &'a Timeline<'a>, failure: &'a Entry<'a>)
 /// Whether a role states a reason for its failure that lies within itself, so that no move or restart is behind it.
 pub(super) fn is_own_fault(timeline: &Timeline<'_>, failure: &Entry<'_>) -> bool {
     // Assumed: such a reason has one of these words.
-    let words = ["crashed", "fatal error", "heartbeat", "simulated", "stopped outside"];
+    let words = ["crashed", "fatal error", "heartbeat", "simulated", "stopped outside", "IsAlive test"];
     let is_inner = |error: &Entry<'_>| {
         let quote = error.quote().replace(failure.about.as_deref().unwrap_or_default(), "");
         words.iter().any(|word| quote.contains(word))
@@ -71,7 +71,7 @@ pub(super) fn is_move_held_by_network(timeline: &Timeline<'_>, failure: &Entry<'
 /// The reason in lower case, if this line gives one for a move.
 pub(super) fn why_move_failed(error: &Entry<'_>) -> Option<String> {
     let quote = error.quote().to_lowercase();
-    let (what, why) = quote.split_once(": ").or_else(|| quote.split_once(" because "))?;
+    let (what, why) = [": ", " because ", "'. "].into_iter().find_map(|it| quote.split_once(it))?;
     (what.contains("migrat") || what.contains("moved")).then(|| why.to_owned())
 }
 
@@ -172,5 +172,7 @@ pub(super) fn add_of_hosts(timeline: &Timeline<'_>, cause: &mut Cause) {
 }
 
 pub(super) fn blames_storage(error: &Entry<'_>) -> bool {
-    ["storage", "files"].iter().any(|word| error.quote().contains(word))
+    // Error 3 is a path that was not found.
+    error.code.as_deref() == Some("3")
+        || ["storage", "files", "cannot find the path"].iter().any(|word| error.quote().contains(word))
 }

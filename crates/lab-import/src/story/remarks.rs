@@ -1,6 +1,7 @@
 //! Facts that need no reasoning, and are told as they stand.
 
 use super::*;
+use crate::inventory::roles::vm_of_resource;
 
 /// The kinds of fact that are told.
 const TOLD: &[FactKind] = &[
@@ -121,7 +122,7 @@ fn recoveries<'a>(timeline: &'a Timeline<'a>, story: &Story) -> impl Iterator<It
         if entry.is(ResourceOnline)
             && !is_of_witness(entry)
             && returns.any(|back| is_within(back, entry.at, EPISODE))
-            && seen.insert(&entry.about)
+            && seen.insert(entry.about.as_deref().map(|name| vm_of_resource(name).unwrap_or(name)))
         {
             failed.insert(&entry.about);
         }

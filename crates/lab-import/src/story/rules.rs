@@ -52,7 +52,7 @@ const RULES: &[Rule] = &[
     Rule(&[StoragePath], &[ROLES], &[During], &[kept_running_after_fault]),
     Rule(&[StorageDown], &[WITNESS_AWAY, MOVES, ROLES], &[During], &[on_share]),
     // A move or the witness may run into a dead array before the volumes' requests time out.
-    Rule(&[StorageDown], ANY, &[Soon], &[|it| !needs_array(it.symptom)]),
+    Rule(&[StorageDown], ANY, &[Soon], &[needs_no_array]),
     Rule(&[WitnessLost], &[WITNESS_AWAY], &[During], &[]),
     Rule(&[WitnessLost], ANY, &[During], &[|it| !is_of_witness(it.symptom)]),
     Rule(&[MoveFailed, RoleFailed], ANY, &[Soon], &[]),
@@ -146,7 +146,7 @@ fn second_fault(&Case { timeline, fault, symptom }: &Case<'_>) -> bool {
 /// A node lost the disks that it had reached for minutes without one of its interfaces.
 fn later_path_fault(&Case { timeline, fault, symptom }: &Case<'_>) -> bool {
     symptom.is(STORAGE)
-        && timeline.cited(&fault.claim).all(|it| it.is([InterfaceFailed, NetworkBack]))
+        && timeline.cited(&fault.claim).all(|it| it.is([InterfaceFailed, NetworkBack, LinkDown]))
         && !timeline.around(fault.from, DETECTION, EPISODE).has(STORAGE)
         && is_cluster_unchanged(timeline, symptom)
 }
@@ -180,7 +180,7 @@ fn not_for_storage(&Case { timeline, fault, symptom }: &Case<'_>) -> bool {
         || inventory.storage_spaces_direct().is_none()
             && fault.on.iter().any(is_of_cluster)
             && !fault.on.iter().any(|it| is_named_for_storage(it));
-    is_apart && !is_near_lost_node(timeline, symptom)
+    is_apart && (symptom.is(StorageConnectionLost) || !is_near_lost_node(timeline, symptom))
 }
 
 /// The witness kept working for minutes after the network or path had failed.
@@ -226,6 +226,11 @@ fn needs_no_path(&Case { timeline, fault, symptom }: &Case<'_>) -> bool {
         && !timeline.around(symptom.at, 5, 5).any(needs_path)
 }
 
+/// A failed migration is logged twice, and only one of the events gives the reason.
+fn needs_no_array(&Case { timeline, symptom, .. }: &Case<'_>) -> bool {
+    !timeline.around(symptom.at, 1, 1).any(|it| it.is_like(symptom) && needs_array(it))
+}
+
 fn on_share(case: &Case<'_>) -> bool {
     is_of_share(case.symptom)
 }
@@ -239,14 +244,20 @@ fn is_named_for_storage(network: &str) -> bool {
 /// its own writer does not count: that follows from the fault.
 fn is_cluster_unchanged(timeline: &Timeline<'_>, entry: &Entry<'_>) -> bool {
     let is_change = |it: &Entry<'_>| {
-        (it.is_move() || it.is(ABOUT_NODE) || it.is(OF_SERVICE)) && !it.is_from(&entry.writer, ServiceStopped)
+        (it.is_move() || it.is(ABOUT_NODE) || it.is(OF_SERVICE))
+            && !it.is_from(&entry.writer, [ServiceStopped, ServiceCrashed])
     };
     let mut near = timeline.around(entry.at, EPISODE, DETECTION);
     !near.any(|it| is_change(it) && it.index < entry.index || it.is(UNHEARD) || !it.gone.is_empty())
 }
 
 fn is_near_lost_node(timeline: &Timeline<'_>, error: &Entry<'_>) -> bool {
-    timeline.around(error.at, EPISODE, DETECTION).any(|it| !it.gone.is_empty() || it.is(QuorumLostHere))
+    // A new view also names a node that has left in order.
+    let is_orderly =
+        |node: &String, at| timeline.orderly().any(|it| it.node == *node && is_within(it.at, at, 5));
+    let is_loss =
+        |it: &Entry<'_>| it.is(QuorumLostHere) || it.gone.iter().any(|node| !is_orderly(node, it.at));
+    timeline.around(error.at, EPISODE, DETECTION).any(is_loss)
 }
 
 fn stays_redirected(timeline: &Timeline<'_>, entry: &Entry<'_>) -> bool {

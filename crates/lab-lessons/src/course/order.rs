@@ -106,7 +106,7 @@ fn the_solution_of_a_design_challenge_uses_the_target_number_of_parts() {
 
 #[test]
 fn each_design_for_a_second_site_fails_the_goal_that_it_neglects() {
-    let mode = |mode| format!("Set-SRPartnership -SourceRGName RG1 -ReplicationMode {mode}");
+    let mode = |mode| format!("Get-SRPartnership HV1 | Set-SRPartnership -ReplicationMode {mode}");
     let often = "Set-VMReplication SQL1 -ReplicationFrequencySec 30 -ComputerName HV1";
     let cloud = "Set-ClusterQuorum -CloudWitness -AccountName labwitness -AccessKey any";
     // The goals are the write rate, the RPO, the RTO and the budget.

@@ -33,8 +33,10 @@ pub const LAYERS: [&str; 6] = ["users", "votes", "heartbeats", "storage", "paths
 pub struct Lesson {
     /// The file, with line feeds only.
     pub source: String,
-    /// Its format is `lesson 1`, whose scripts are converted before they run.
-    pub(crate) has_first_format: bool,
+    /// The number of its format. The scripts of an earlier one are converted before they run.
+    pub(crate) format: u8,
+    /// The learner sees only the Manager and the console, without the lab's advice.
+    pub is_blind: bool,
     pub title: String,
     /// About how long it takes.
     pub minutes: u32,

@@ -7,7 +7,7 @@ use crate::format::lesson::{
 };
 use crate::format::{clause, points};
 
-const FIELDS: &str = "wolfpack, title, minutes, kind, windows, variants, panels, hide, hints, solution-cost, undo, chapter, skill, next";
+const FIELDS: &str = "wolfpack, title, minutes, kind, windows, variants, view, panels, hide, hints, solution-cost, undo, chapter, skill, next";
 const BLOCKS: &str = "start, show, predict, question, again, button, check, hint, solution, wrong, reminder, right, answer, at-work, topic, summary, powershell, text";
 const FENCE: &str = "```";
 const MOST_STEPS: usize = 50;
@@ -24,7 +24,8 @@ impl Lesson {
         let source = text.replace(['\u{feff}', '\u{1a}', '\r'], "").replace('\u{a0}', " ");
         let mut lesson = Self {
             source: source.clone(),
-            has_first_format: true,
+            format: 1,
+            is_blind: false,
             title: String::new(),
             minutes: 10,
             windows: None,
@@ -50,6 +51,12 @@ impl Lesson {
             lesson.read_line(number, line, &mut lines)?;
         }
         lesson.require_complete()?;
+        if lesson.format < 3 {
+            // A learner types the solution, in a console that converts nothing.
+            for solution in lesson.steps.iter_mut().filter_map(|step| step.solution.as_mut()) {
+                solution.text = lab_shell::with_windows_parameters(&solution.text);
+            }
+        }
         Ok(lesson)
     }
 
@@ -85,10 +92,13 @@ impl Lesson {
 
     fn set_field(&mut self, line: usize, field: &str, value: &str) -> Result<(), String> {
         match field {
-            "wolfpack" if ["lesson 1", "lesson 2"].contains(&value) => {
-                self.has_first_format = value == "lesson 1"
+            "wolfpack" => {
+                let known = (1..=3).find(|it| value == format!("lesson {it}"));
+                self.format =
+                    known.ok_or_else(|| not_allowed(value, "'lesson 1', 'lesson 2' or 'lesson 3'"))?;
             }
-            "wolfpack" => return Err(not_allowed(value, "'lesson 1' or 'lesson 2'")),
+            "view" if ["full", "blind"].contains(&value) => self.is_blind = value == "blind",
+            "view" => return Err(not_allowed(value, "full or blind")),
             "undo" if value == "own" => (),
             "undo" => return Err(not_allowed(value, "'own'")),
             "title" => self.title = value.to_owned(),

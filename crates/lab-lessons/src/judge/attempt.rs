@@ -136,6 +136,9 @@ impl Attempt {
 
     /// The panels that the lesson has opened so far, with those of this step first.
     pub fn panels(&self) -> Vec<&'static str> {
+        if self.lesson.is_blind {
+            return vec!["lists", "console"];
+        }
         let own = self
             .step()
             .panels
@@ -369,6 +372,10 @@ impl Attempt {
                 Some(if goals.is_empty() { self.step_start.clone() } else { session.clone() });
         }
         self.progress_mut().partial_points = self.partial_points(&goals)?;
+        if self.lesson.is_blind {
+            // The reason for an open goal comes from the truth.
+            goals.iter_mut().for_each(|goal| goal.why.clear());
+        }
         self.mark_guards(&mut goals);
         self.progress_mut().unmet_goals =
             goals.iter().filter(|it| !it.is_met).map(|it| it.title.clone()).collect();

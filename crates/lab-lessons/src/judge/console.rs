@@ -4,7 +4,9 @@ use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 
 use lab_session::Session;
-use lab_shell::{ErrorRecord, Gap, IsOver, Item, Outcome, Shell, convert_lesson_script};
+use lab_shell::{
+    ErrorRecord, Gap, IsOver, Item, Outcome, Shell, convert_lesson_script, with_windows_parameters,
+};
 
 use crate::format::lesson::{Lesson, LessonError, Text};
 use crate::judge::allowance::Edition;
@@ -55,7 +57,11 @@ impl Console {
         lesson.step_limit.into_iter().for_each(|steps| shell.set_step_limit(steps));
         shell.run(&format!("$Variant = {variant}; $Windows = '{windows}'; {DIRECT_ACCESS}"), &mut session);
         let slices = earlier.map_or_else(Rc::default, |earlier| Rc::clone(&earlier.slices));
-        let convert = if lesson.has_first_format { convert_lesson_script } else { str::to_owned };
+        let convert = match lesson.format {
+            1 => convert_lesson_script,
+            2 => with_windows_parameters,
+            _ => str::to_owned,
+        };
         let converted = Text::at(script.line, &convert(&script.text));
         require_clean("start", script, &run(&mut shell, &slices, "start", &converted, &mut session)?.0)?;
         shell.run(&format!("$LabWaitPreference = $null; {DIRECT_ACCESS}; Exit-PSSession"), &mut session);

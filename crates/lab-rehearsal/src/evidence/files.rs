@@ -1,7 +1,7 @@
 //! Evidence in the forms in which administrators save it (facts: import §2, §4).
 
-use lab_cluster::host_rules;
 use lab_kernel::SimTime;
+use lab_shell::windows_view::logs::{Entry, Line, LogFile};
 use lab_text::{calendar, csv};
 use lab_units::HostId;
 use lab_world::World;
@@ -69,13 +69,10 @@ impl Evidence {
         format: ExportFormat,
     ) -> Vec<(String, String)> {
         self.events.sort_by_key(|event| event.0);
-        self.lines.sort_by_key(|line| line.0);
-        world
-            .node_hosts()
-            .flat_map(|host| {
-                [self.event_export(world, host, clock, format), self.cluster_log(world, host, clock)]
-            })
-            .collect()
+        let files_of = |(host, events, lines): &(HostId, Vec<Entry>, Vec<Line>)| {
+            [self.event_export(world, *host, clock, format), cluster_log(world, *host, events, lines, clock)]
+        };
+        self.cluster_logs.iter().flat_map(files_of).collect()
     }
 
     fn event_export(
@@ -108,25 +105,17 @@ impl Evidence {
         };
         (format!("{name}_events.csv"), format!("{head}\n{}", rows.collect::<String>()))
     }
+}
 
-    fn cluster_log(&self, world: &World, host: HostId, clock: Clock) -> (String, String) {
-        let (name, id) = (world.host_name(host), world.node_of(host).map_or(0, |node| node.0));
-        let build = host_rules(world.hosts[host].version).build;
-        let mut text = format!(
-            "[=== Cluster ===]\n\nBuild Number {build}\n\
-             UTC = localtime + time zone offset;the time zone offset of this machine is 0 minutes, or 0 hours\n\
-             The logs were generated using Coordinated Universal Time (UTC)\n\
-             Current node: name ({name}) id ({id})\n\n[=== Cluster Logs ===]\n"
-        );
-        let process = 0xe10 + 0x1c4 * id;
-        for (time, _, line) in self.lines.iter().filter(|line| line.1 == host) {
-            text += &format!(
-                "{process:08x}.{:08x}::2026/03/{}-{} {line}\n",
-                process + 0x580,
-                clock.day_at(*time),
-                clock.time_with_millis(*time)
-            );
-        }
-        (format!("{name}_cluster.log"), text)
-    }
+fn cluster_log(
+    world: &World,
+    host: HostId,
+    events: &[Entry],
+    lines: &[Line],
+    clock: Clock,
+) -> (String, String) {
+    let process = 0xe10 + 0x1c4 * world.node_of(host).map_or(0, |node| node.0);
+    let stamp = |time| format!("2026/03/{}-{}", clock.day_at(time), clock.time_with_millis(time));
+    let file = LogFile { host, events, lines, thread: (process, process + 0x580), stamp: &stamp };
+    (format!("{}_cluster.log", world.host_name(host)), file.text(world))
 }

@@ -1,12 +1,11 @@
 //! The files that Windows would have after a run of the lab. A node writes what it noticed, never what was done to it.
 
-mod cluster_events;
 mod console;
 mod files;
-mod log_writer;
 
 use lab_kernel::SimTime;
 use lab_session::Session;
+use lab_shell::windows_view::logs::{self, Entry, Line};
 use lab_units::HostId;
 use lab_world::event::Level;
 
@@ -21,22 +20,37 @@ pub(crate) struct WindowsEvent {
     pub(crate) message: String,
 }
 
+/// The routine events that an administrator exports beside the System log: a node has joined, a volume is back, and
+/// a live migration has failed.
+const ALSO_EXPORTED: [u32; 5] = [1_061, 1_062, 5_122, 21_111, 21_502];
+
 /// The logs of all nodes.
-#[derive(Default)]
 pub(crate) struct Evidence {
+    /// What is exported from the event logs.
     pub(crate) events: Vec<(SimTime, HostId, WindowsEvent)>,
-    /// Lines of cluster.log, starting at the level column.
-    pub(crate) lines: Vec<(SimTime, HostId, String)>,
+    /// The events and the lines of each node's cluster.log.
+    cluster_logs: Vec<(HostId, Vec<Entry>, Vec<Line>)>,
 }
 
 impl Evidence {
     pub(crate) fn since(session: &Session, from: SimTime) -> Self {
-        let mut writer = log_writer::LogWriter::new(session.world());
-        // Read from the start, because a node logs each view as its difference from the previous one.
-        session.log().iter().for_each(|record| writer.on_record(record));
-        let mut evidence = writer.written;
-        evidence.events.retain(|(time, ..)| *time >= from);
-        evidence.lines.retain(|(time, ..)| *time >= from);
-        evidence
+        let hosts = Vec::from_iter(session.world().node_hosts());
+        let mut entries = logs::entries(session, &hosts);
+        entries.retain(|it| it.time >= from);
+        let exported =
+            entries.iter().filter(|it| it.source.log == "System" || ALSO_EXPORTED.contains(&it.id));
+        let event = |it: &Entry| {
+            let message = it.message(session.world());
+            (
+                it.time,
+                it.host,
+                WindowsEvent { level: it.level, source: it.source.provider, id: it.id, message },
+            )
+        };
+        let events = exported.map(event).collect();
+        let log_of = |host| {
+            (host, entries.extract_if(.., |it| it.host == host).collect(), logs::lines(session, host, from))
+        };
+        Evidence { events, cluster_logs: hosts.into_iter().map(log_of).collect() }
     }
 }

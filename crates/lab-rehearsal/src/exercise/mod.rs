@@ -206,7 +206,6 @@ impl Generator {
                     WindowsEvent { level, source, id, message: message.into() },
                 ));
             }
-            evidence.lines.push((start, host, "INFO  [API] s_ApiGetQuorumResource final status 0.".into()));
         }
         evidence
     }

@@ -150,9 +150,9 @@ fn two_faults_at_once_are_both_named_and_nothing_else_is_blamed() {
                 "{faults}\n{text}"
             );
             assert!(story.causes.iter().all(|it| it.from.to_string().contains("T01:06")), "{faults}");
-            for wrong in
-                ["not show its return", "enough lost voters", "before the first sign", "about to succeed"]
-            {
+            // A node that gives up before its heartbeats run out logs nobody as lost.
+            assert!(!text.contains("enough lost voters") || causes == "[NetworkDown]", "{faults}\n{text}");
+            for wrong in ["not show its return", "before the first sign", "about to succeed"] {
                 assert!(!text.contains(wrong), "{faults}\n{text}");
             }
         }

@@ -42,10 +42,9 @@ fn the_first_cause_is_found_in_90_of_100_incidents_and_never_confidently_wrong()
     assert!(missed.iter().all(|count| *count <= incidents / 10));
 }
 
-/// The exercise asks what happened first, but a story tells harmless planned work after the failure.
+/// The exercise asks what happened first, but a story begins with the cause of the worst harm.
 fn what_came_first(causes: &[Cause]) -> Option<&Cause> {
-    let work = causes.iter().filter(|it| it.root_cause == RootCause::Planned);
-    causes.first().into_iter().chain(work).min_by_key(|it| it.from)
+    causes.iter().min_by_key(|it| it.from)
 }
 
 /// Of the incident at the top of the list. An orderly shutdown does less harm than the noise, so it is looked up.
@@ -103,7 +102,7 @@ fn a_crash_during_maintenance_is_reported_as_the_main_cause() {
     let replay = replay_of(&findings);
     assert_eq!(replay.differences, [""; 0]);
     let mut paired = replay.pairs.iter().filter_map(|pair| pair.fact.and(pair.lab.as_ref()));
-    assert!(paired.any(|it| it.contains("SQL1 from N3")));
+    assert!(paired.any(|it| it.contains("SQL1") && it.contains("from N3")));
 }
 
 #[test]
@@ -120,6 +119,6 @@ fn the_collector_records_why_a_virtual_disk_is_detached() {
         "Use-LabPreset s2d -Nodes 2; Invoke-LabFault DirtyRegionLogFull -Target CLUSTER1; Wait-Lab 1m",
     ));
     let cause = &explain(&findings).causes[0].claim.sentence;
-    assert!(cause.starts_with("All nodes lost Volume1.") && cause.contains("needs a scan"), "{cause}");
+    assert!(cause.starts_with("All nodes lost Volume1") && cause.contains("needs a scan"), "{cause}");
     assert!(findings.wrong_now()[0].sentence.contains("Detached (By Policy)"));
 }

@@ -23,7 +23,7 @@ const OTHER_SWITCH: &str = "datacenter -Era 2019 -Nodes 3 -VMs 2
 const LABS: [(&str, &str); 5] = [
     (
         "datacenter -Era 2019 -Nodes 3 -VMs 3; Set-LabMigrationNetwork Management,Heartbeat
-        New-ClusterGroupSet App -Group VM1; New-ClusterGroupSet Data -Group VM2,VM3
+        New-ClusterGroupSet -Name App -Group VM1; New-ClusterGroupSet -Name Data -Group VM2,VM3
         Set-ClusterGroupSet Data -StartupSetting Online -StartupCount 1 -StartupDelay 0 -IsGlobal $true
         Add-ClusterGroupSetDependency App -Provider Data
         New-ClusterFaultDomain -Name North -Type Site; Set-ClusterFaultDomain -Name N1 -Parent North

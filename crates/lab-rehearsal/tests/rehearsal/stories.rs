@@ -20,7 +20,7 @@ fn a_lead_does_not_come_from_another_incident() {
     }
     let (findings, log) = reader.finish_with_log();
     let all = incidents(&findings);
-    assert_has(&text(&all[1].story(&findings)), "backup");
+    assert_has(&text(&all[1].story(&findings)), "locked status");
     assert_eq!(all[0].story(&findings).leads(&findings, &log, all.first()), []);
 }
 
@@ -32,7 +32,7 @@ fn the_drain_before_a_quarantine_is_not_reported_as_a_failover() {
     let findings = read(&files_of(&mut lab, &[COLLECTOR]));
     let incident = &incidents(&findings)[0];
     assert_has(&incident.title, "quarantined N3. The incident may have lasted longer.");
-    assert_eq!(Vec::from_iter(incident.story(&findings).roles.iter().map(|it| &it.how)), ["moved"]);
+    assert_eq!(Vec::from_iter(incident.story(&findings).roles.iter().map(|it| &it.how)), ["began to move"]);
 }
 
 #[test]
@@ -73,7 +73,7 @@ fn a_saved_guest_is_not_reported_as_reachable_on_a_closed_network() {
         Move-ClusterVirtualMachineRole G2 -Node N3 -MigrationType Quick; Wait-Lab 10m",
     );
     let logs = format!("{:?}", files_of(&mut lab, &["Get-ClusterLog -Cluster GUEST1 -Destination ."]));
-    assert!(logs.contains("[1135]") && !logs.contains("[1569]"), "{logs}");
+    assert!(logs.contains("was removed from") && !logs.contains("only currently possible network"), "{logs}");
 }
 
 #[test]
@@ -84,9 +84,9 @@ fn only_a_host_that_runs_logs_the_end_of_its_cluster_service() {
     ] {
         let mut lab = lab_after(&format!("Use-LabPreset s2d; {fault}; Wait-Lab 10m"));
         let log = Shell::new().run("(Get-ClusterLog N1).Content", &mut lab).lines().concat();
-        assert_eq!([log.contains("crashed"), log.contains("without warning")], [is_logged, false]);
+        assert_eq!(log.contains("Cluster service has terminated"), is_logged);
         let cause = explain(&read(&files_of(&mut lab, &[LOGS]))).causes.remove(0).claim.sentence;
-        assert_eq!(cause.contains("while the host kept running"), is_logged, "{cause}");
+        assert_eq!(cause.starts_with("The cluster service of N1 stopped"), is_logged, "{cause}");
     }
 }
 

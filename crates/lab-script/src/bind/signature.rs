@@ -198,6 +198,13 @@ impl Param {
         }
     }
 
+    /// Must be given with its name.
+    #[must_use]
+    pub const fn named(mut self) -> Param {
+        self.position = None;
+        self
+    }
+
     /// May be given without its name, at this position.
     #[must_use]
     pub const fn at(mut self, position: u8) -> Param {

@@ -16,6 +16,8 @@ pub struct CommandCall<'s> {
     pub is_piped: bool,
     /// The name of each parameter, and the text of each value.
     words: Vec<(Option<&'s str>, Option<&'s str>)>,
+    /// The offset of each of those words in the script.
+    offsets: Vec<usize>,
 }
 
 impl<'s> CommandCall<'s> {
@@ -30,12 +32,17 @@ impl<'s> CommandCall<'s> {
             Element::Argument(value) => (None, value_of(value)),
             Element::Splat(_, span) => (None, text_of(*span)),
         };
+        let offset = |element: &Element| match element {
+            Element::Parameter { span, .. } | Element::Splat(_, span) => span.start as usize,
+            Element::Argument(value) => value.span.start as usize,
+        };
         Some(CommandCall {
             name: text_of(command.name.span)?,
             text: text_of(Span { end: command.end, ..command.name.span })?,
             end: command.end as usize,
             is_piped,
             words: command.elements.iter().map(word).collect(),
+            offsets: command.elements.iter().map(offset).collect(),
         })
     }
 
@@ -52,6 +59,16 @@ impl<'s> CommandCall<'s> {
     /// The text right after its name, unless that is a parameter.
     pub fn first_argument(&self) -> Option<&'s str> {
         self.words.first().filter(|(name, _)| name.is_none())?.1
+    }
+
+    /// The offsets of the arguments that belong to no parameter by name.
+    pub fn positional_arguments(&self, is_switch: &dyn Fn(&str) -> bool) -> Vec<usize> {
+        let takes_next = |at: usize| matches!(self.words[at], (Some(name), None) if !is_switch(name));
+        let is_splat =
+            |at: usize| self.words[at].1.is_some_and(|it| it.starts_with('@') && !it.contains(['(', '{']));
+        let is_free =
+            |at: &usize| self.words[*at].0.is_none() && !is_splat(*at) && !(*at > 0 && takes_next(at - 1));
+        (0..self.words.len()).filter(is_free).map(|at| self.offsets[at]).collect()
     }
 
     fn position_of(&self, parameter: &str) -> Option<usize> {

@@ -75,10 +75,6 @@ const COMMANDS: &[Absent] = &[
     ),
     (&["Update-ClusterIPResource"], "The lab has no DHCP leases. Set-ClusterParameter changes the Address."),
     (
-        &["Update-ClusterNetworkNameResource"],
-        "In the lab, a name registers in DNS when it comes online. Use Stop-ClusterResource and Start-ClusterResource.",
-    ),
-    (
         &["Repair-ClusterSharedVolume"],
         "The lab has no chkdsk. Suspend-ClusterResource puts a volume into maintenance.",
     ),

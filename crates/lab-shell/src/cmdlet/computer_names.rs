@@ -8,6 +8,7 @@ use lab_world::state::{NetworkRole, Nic};
 use super::windows::cluster::{has_failed_address, network_holding, usable_addresses};
 use super::windows::common::no_host_entered;
 use crate::cmdlet::prelude::*;
+use crate::cmdlet::windows::smb::witness_access::witness_share;
 
 pub(super) const LOOPBACK: &str = "127.0.0.1";
 
@@ -38,6 +39,15 @@ pub(crate) fn unreachable_name_error(world: &World, given: &str) -> Option<Error
         return Some(no_host_entered(format!(
             "'{given}' refers to a host only after you connect to one with Enter-PSSession."
         )));
+    }
+    let holds_witness = |cluster| {
+        witness_share(world, cluster).is_some_and(|(server, _)| same_name(&server, world.short_name(given)))
+    };
+    if world.clusters.ids().any(holds_witness) {
+        let message =
+            format!("{given} holds the witness share, but the lab does not simulate that computer.");
+        let error = ErrorRecord::gap("NotModelled", message);
+        return Some(error.hint("It answers only Test-NetConnection, ping and the SmbShareAccess cmdlets."));
     }
     find_name_owner(world, given)?.err()
 }

@@ -11,6 +11,7 @@ use lab_world::Focus;
 use crate::cmdlet::prelude::*;
 use crate::error::Ends;
 use crate::host::Lab;
+use crate::windows_view::blind;
 
 /// One step of work in the lab takes about as long as this many script steps.
 pub(super) const LAB_STEP: u64 = 5;
@@ -79,7 +80,8 @@ impl<'i> Invocation<'i> {
 
     pub(super) async fn run(mut self) -> Result<(), Stop> {
         self.charge(4)?;
-        if let Err(error) = super::guests::start_named_guests(&mut self) {
+        if let Err(error) = self.check_offered().and_then(|()| super::guests::start_named_guests(&mut self)) {
+            let error = self.as_shown(error);
             self.errors.push(error);
             return self.script.finish(Ok(())).await;
         }
@@ -111,7 +113,9 @@ impl<'i> Invocation<'i> {
             for failed in lab_view::vm::failed_saves(self.session(), events) {
                 self.warn(failed);
             }
-            for missed in lab_explain::missed_faults(self.session(), events) {
+            let is_blind = self.lab().is_blind;
+            for missed in lab_explain::missed_faults(self.session(), events).into_iter().filter(|_| !is_blind)
+            {
                 self.warn(format!("{missed} Clear-LabFault cancels it."));
             }
             super::windows::system::tasks::check_triggers(&mut self);
@@ -124,6 +128,18 @@ impl<'i> Invocation<'i> {
         let result = self.script.finish(Ok(())).await;
         self.meter().leave(PIPE_DEPTH);
         result
+    }
+
+    fn check_offered(&self) -> Result<(), ErrorRecord> {
+        if self.lab().is_blind && !blind::offers(self.cmdlet) {
+            Err(blind::refusal_of(self.cmdlet.name))
+        } else {
+            Ok(())
+        }
+    }
+
+    fn as_shown(&self, error: ErrorRecord) -> ErrorRecord {
+        if self.lab().is_blind { error.without_advice() } else { error }
     }
 
     fn report_lab_only_parameters(&mut self) {
@@ -330,6 +346,7 @@ impl<'i> Invocation<'i> {
             error = error.into_gap();
         }
         if error.ends != Ends::Nothing || self.progress != Progress::Pending {
+            let error = self.as_shown(error);
             self.script.write_error(error);
         }
     }

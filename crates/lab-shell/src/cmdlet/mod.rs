@@ -17,7 +17,7 @@ mod invocation;
 pub(crate) mod lab;
 mod modules;
 mod own_host;
-mod prelude;
+pub(crate) mod prelude;
 mod start_sleep;
 pub(crate) mod target_cluster;
 pub(crate) mod windows;
@@ -79,7 +79,7 @@ pub enum Need {
     Success,
     /// Distinguishes a computer's addresses, so they are not replaced by its name.
     NamesAsGiven,
-    /// A program whose switches may begin with a dash, so an unknown `-Name` is passed on as an argument.
+    /// A program whose switches may begin with a dash, so every `-Name` is passed on as an argument.
     DashedWords,
     /// Runs on a node outside its cluster, so it needs no path to a member. The cmdlet checks the path to
     /// each node that it acts on.
@@ -117,7 +117,7 @@ impl Body for Run {
         Box::pin(Invocation::new(run, self).run())
     }
 
-    fn takes_unknown_parameters(&self) -> bool {
+    fn takes_only_words(&self) -> bool {
         self.needs(Need::DashedWords)
     }
 

@@ -189,16 +189,20 @@ fn of_group(world: &World, cmdlet: &str, group: Option<&Group>) -> Line {
 fn volume_action(world: &World, volume: LunId, action: VolumeAction) -> Line {
     let group = |side| Some(world.replication()?.partnership_of(volume)?.group_at(side));
     let name = |side| group(side).map_or("?", |it| it.name.as_str());
-    let of_source = |cmdlet| Line::new(cmdlet).name("SourceRGName", name(Side::Primary));
+    let server = |side| group(side).map_or("?".into(), |it| world.host_name(it.host));
+    let of_source = |cmdlet| {
+        Line::new(cmdlet)
+            .name("SourceComputerName", server(Side::Primary))
+            .name("SourceRGName", name(Side::Primary))
+            .name("DestinationComputerName", server(Side::Replica))
+            .name("DestinationRGName", name(Side::Replica))
+    };
     match action {
         VolumeAction::Set(settings) => with_volume_settings(of_source("Set-SRPartnership"), settings),
         VolumeAction::Reverse(host) => Line::new("Set-SRPartnership")
             .name("NewSourceComputerName", world.host_name(host))
             .name("SourceRGName", name(Side::Replica))
-            .name(
-                "DestinationComputerName",
-                group(Side::Primary).map_or("?".into(), |it| world.host_name(it.host)),
-            )
+            .name("DestinationComputerName", server(Side::Primary))
             .name("DestinationRGName", name(Side::Primary)),
         VolumeAction::Suspend(side) => of_group(world, "Suspend-SRGroup", group(side)),
         VolumeAction::Resume => of_group(world, "Sync-SRGroup", group(Side::Primary)),

@@ -1,7 +1,7 @@
 //! The objects of services, event logs, pings and WMI.
 
 use super::{View, plain, same, table, titled};
-use crate::cmdlet::windows::system::event_log::record::OWN_WORDS;
+use crate::cmdlet::windows::system::event_log::record::SHORT_MESSAGE;
 use crate::value::Value;
 use crate::value::number::parse_number;
 
@@ -20,7 +20,7 @@ pub(super) const ALL: &[View] = &[
         "an event",
         &[same("TimeCreated"), same("Id"), same("LevelDisplayName"), same("Message")],
     )
-    .differences(&[OWN_WORDS])
+    .differences(&[SHORT_MESSAGE])
     .aliases(&[("ContainerLog", "LogName")])
     .gaps(&[
         (&["Properties"], UNKNOWN_VALUES),
@@ -44,6 +44,18 @@ pub(super) const ALL: &[View] = &[
     plain("ProviderInfo", "the provider of a drive"),
     plain("ProviderMetadata", "an event source"),
     table("ADComputer", "a computer object", &[same("Name"), same("DNSHostName"), same("Enabled")]),
+    table("ADObject", "an object of the directory", &[same("Name"), same("ObjectClass"), same("Deleted")]),
+    table(
+        "NetAdapterStatistics",
+        "the counters of an adapter",
+        &[
+            same("Name"),
+            same("ReceivedBytes"),
+            same("ReceivedUnicastPackets"),
+            same("SentBytes"),
+            same("SentUnicastPackets"),
+        ],
+    ),
     plain("ADDomain", "the domain"),
     plain("ADDomainController", "a domain controller"),
     table("PerformanceCounterSampleSet", "a set of samples", &[same("Timestamp"), same("CounterSamples")]),
@@ -60,7 +72,7 @@ pub(super) const ALL: &[View] = &[
             same("Message"),
         ],
     )
-    .differences(&[OWN_WORDS])
+    .differences(&[SHORT_MESSAGE])
     .aliases(&[("EventID", "InstanceId"), ("TimeWritten", "TimeGenerated")])
     .gaps(&[(&["ReplacementStrings"], UNKNOWN_VALUES)]),
     table(

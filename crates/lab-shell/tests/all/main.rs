@@ -14,3 +14,4 @@ mod shipped;
 mod stored_runs;
 mod support;
 mod transcript;
+mod windows_view;

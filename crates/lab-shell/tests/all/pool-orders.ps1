@@ -6,8 +6,8 @@ New-StoragePool 'Cluster*' -FriendlyName "Pat's [pool]" -PhysicalDisks (Get-Phys
 Remove-StoragePool 'Pat*'
 Disable-ClusterS2D
 Enable-ClusterS2D -CacheDeviceModel 'Fast one' -Confirm:$false
-Set-StorageHealthSetting 'System.Storage.PhysicalDisk.AutoPool.Enabled' False
-Set-StorageHealthSetting 'System.Storage.NestedResiliency.DisableWriteCacheOnNodeDown.Enabled' True
+Set-StorageHealthSetting -Name 'System.Storage.PhysicalDisk.AutoPool.Enabled' -Value False
+Set-StorageHealthSetting -Name 'System.Storage.NestedResiliency.DisableWriteCacheOnNodeDown.Enabled' -Value True
 Set-StorageSubSystem 'Cluster*' -VirtualDiskRepairQueueDepth 16
 Set-StoragePool 'S2D*' -IsReadOnly $true
 Set-StoragePool 'S2D*' -IsReadOnly $false

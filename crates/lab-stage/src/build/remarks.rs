@@ -16,6 +16,11 @@ pub(super) fn of_cluster(lab: &Lab<'_>, host: HostId) -> Vec<Remark> {
     fault::of_service(lab.session, host)
         .map(|(mark, what)| Remark { mark, who: "Cluster service", what: what.to_owned() })
         .into_iter()
+        .chain(fault::of_policy(lab.session, host).map(|(mark, what)| Remark {
+            mark,
+            who: "Policy",
+            what: what.to_owned(),
+        }))
         .chain(beliefs)
         .chain(updating_remark(lab, host).or_else(|| maintenance_remark(lab, host)))
         .collect()

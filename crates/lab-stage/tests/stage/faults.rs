@@ -17,7 +17,7 @@ const TWO_NODES: &str =
     "Use-LabPreset two-node-csv -Era 2022 -Seed 1; New-LabLun ARRAY1 Thin 1TB -Thin; Wait-Lab 40s";
 const GUESTS: &str = "Use-LabPreset guest-cluster -Era 2012R2 -Seed 1; Wait-Lab 40s";
 const SITES: &str = "Use-LabPreset two-sites -Replication Synchronous -Seed 1";
-const POOL: &str = "Use-LabPreset s2d -Seed 1; New-ClusterFaultDomain R1 -Type Rack
+const POOL: &str = "Use-LabPreset s2d -Seed 1; New-ClusterFaultDomain -Name R1 -Type Rack
     Set-ClusterFaultDomain N1 -Parent R1; Wait-Lab 40s";
 
 fn default_scene(session: &Session) -> Scene {
@@ -35,6 +35,7 @@ fn scene_after(session: &Session, script: &str) -> Scene {
 #[test]
 fn every_fault_changes_the_picture_at_once() {
     let [two_nodes, pool, guests, sites] = [TWO_NODES, POOL, GUESTS, SITES].map(play);
+    let share = play(&format!(r"{TWO_NODES}; Set-ClusterQuorum -FileShareWitness \\FS1\Witness"));
     let is_unseen = |kind: &&fault::Kind| {
         let (lab, target) = match kind.strikes {
             FaultTargetKind::Witness => (&two_nodes, ""),
@@ -45,6 +46,7 @@ fn every_fault_changes_the_picture_at_once() {
             FaultTargetKind::Vm => (&two_nodes, "SQL1"),
             FaultTargetKind::Network => (&two_nodes, "Public"),
             FaultTargetKind::Nic => (&two_nodes, "HV1/Public"),
+            FaultTargetKind::Cluster if kind.name == fault::WITNESS_ACCESS_DENIED => (&share, "CLUSTER1"),
             FaultTargetKind::Cluster => (&pool, "(Get-Cluster).Name"),
             FaultTargetKind::Site => (&sites, "Main"),
             FaultTargetKind::SiteLink => (&sites, ""),

@@ -110,7 +110,7 @@ pub(crate) const SITUATIONS: [(&str, &str); 20] = [
     (
         "two-sites",
         "Use-LabPreset cluster -Nodes 4 -Witness Cloud -Era 2022 -Seed 1
-        'East', 'West' | ForEach-Object { New-ClusterFaultDomain $_ -Type Site }
+        'East', 'West' | ForEach-Object { New-ClusterFaultDomain -Name $_ -Type Site }
         Set-ClusterFaultDomain N1, N3 -Parent East
         Set-ClusterFaultDomain N2, N4 -Parent West
         New-LabRole SQL1 -Node N1

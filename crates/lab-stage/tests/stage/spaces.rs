@@ -49,7 +49,7 @@ fn preset(hosts: u32, script: &str) -> Session {
 
 fn racks(hosts: u32) -> String {
     format!(
-        "0, 1 | % {{ New-ClusterFaultDomain \"R$_\" -Type Rack }}; 1..{hosts} | % {{ Set-ClusterFaultDomain \"N$_\" -Parent \"R$(($_ + 1) % 2)\" }}; Wait-Lab 5s"
+        "0, 1 | % {{ New-ClusterFaultDomain -Name \"R$_\" -Type Rack }}; 1..{hosts} | % {{ Set-ClusterFaultDomain \"N$_\" -Parent \"R$(($_ + 1) % 2)\" }}; Wait-Lab 5s"
     )
 }
 

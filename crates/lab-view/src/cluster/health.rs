@@ -14,7 +14,7 @@ fn hear_each_other(world: &World, a: HostId, b: HostId) -> bool {
     let mut networks = world.cluster().into_iter().flat_map(|cluster| &cluster.networks);
     a == b
         || networks.any(|(id, role)| {
-            *role != NetworkRole::None && world.cluster_path(a, b, *id) && world.cluster_path(b, a, *id)
+            *role != NetworkRole::None && world.heartbeat_path(a, b, *id) && world.heartbeat_path(b, a, *id)
         })
 }
 

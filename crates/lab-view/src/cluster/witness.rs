@@ -21,8 +21,11 @@ pub fn witness_to_start(world: &World) -> Option<Witness> {
 
 /// The state of the witness's resource, as Windows shows it.
 pub fn witness_resource_state(world: &World, database: &Database) -> GroupState {
+    let leader = world.leading().filter(|it| it.database().is_some_and(|it| it.witness == database.witness));
     match world.witness_health(database) {
         _ if database.witness_stopped => GroupState::Offline,
+        // A witness that is gone stays online until its holder next tries it.
+        _ if leader.and_then(|it| it.witness_health()) == Some(WitnessHealth::Online) => GroupState::Online,
         WitnessHealth::Online => GroupState::Online,
         WitnessHealth::Absent | WitnessHealth::Failed => GroupState::Failed,
     }

@@ -11,9 +11,9 @@ use crate::object::ObjectRef;
 /// The gravest such fault of an object.
 pub fn of(session: &Session, object: ObjectRef) -> Option<(Mark, &'static str)> {
     match object {
-        ObjectRef::Host(host) => {
-            of_service(session, host).or(has_hung_agent(session, host).then_some((Mark::Bad, "agent hangs")))
-        }
+        ObjectRef::Host(host) => of_service(session, host)
+            .or_else(|| of_policy(session, host))
+            .or(has_hung_agent(session, host).then_some((Mark::Bad, "agent hangs"))),
         ObjectRef::Vm(vm) => of_vm(session, vm),
         ObjectRef::Cluster(cluster) => of_cluster(session, cluster),
         _ => None,
@@ -24,6 +24,15 @@ pub fn of(session: &Session, object: ObjectRef) -> Option<(Mark, &'static str)> 
 pub fn of_service(session: &Session, host: HostId) -> Option<(Mark, &'static str)> {
     let words = [(fault::NODE_HUNG, Mark::Bad, "hangs"), (fault::NODE_SLOW, Mark::Warn, "reacts late")];
     first_in_force(session, FaultTarget::Host(host), &words)
+}
+
+/// Of what a policy has set on a host.
+pub fn of_policy(session: &Session, host: HostId) -> Option<(Mark, &'static str)> {
+    let words = [
+        (fault::CLUSTER_PORT_BLOCKED, Mark::Bad, "port 3343 blocked"),
+        (fault::LOGON_RIGHT_REMOVED, Mark::Warn, "no logon right"),
+    ];
+    first_in_force(session, FaultTarget::Host(host), &words).filter(|_| may_reveal_faults(session))
 }
 
 pub fn has_hung_agent(session: &Session, host: HostId) -> bool {
@@ -39,6 +48,7 @@ pub fn of_vm(session: &Session, vm: VmId) -> Option<(Mark, &'static str)> {
         (fault::DEADLOCK, Mark::Warn, "resource deadlock"),
         (fault::VM_STUCK, Mark::Warn, "worker hangs"),
         (fault::BACKUP, Mark::Warn, "held by backup"),
+        (fault::DISK_ACCESS_DENIED, Mark::Warn, "denied its disk"),
     ];
     first_in_force(session, FaultTarget::Vm(vm), &words).filter(|_| may_reveal_faults(session))
 }
@@ -48,6 +58,8 @@ pub fn of_cluster(session: &Session, cluster: ClusterId) -> Option<(Mark, &'stat
         (fault::DIRECTORY_DOWN, Mark::Warn, "no domain controller"),
         (fault::NAME_DELETED, Mark::Warn, "computer object deleted"),
         (fault::DNS_DENIED, Mark::Warn, "DNS refuses its name"),
+        (fault::DUPLICATE_ADDRESS, Mark::Warn, "duplicate address"),
+        (fault::WITNESS_ACCESS_DENIED, Mark::Warn, "witness refuses it"),
     ];
     first_in_force(session, FaultTarget::Cluster(cluster), &words).filter(|_| may_reveal_faults(session))
 }

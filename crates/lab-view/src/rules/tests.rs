@@ -112,7 +112,7 @@ const SECTIONS: [(&str, &[&str]); 12] = [
     ("Replication", &["replication"]),
     ("Roles", &["roles", "sites"]),
     ("Virtual machines", &["memory", "hyper-v", "guest-clusters"]),
-    ("Operation", &["validation", "directory", "updating", "upgrade", "powershell"]),
+    ("Operation", &["validation", "directory", "changes", "updating", "upgrade", "powershell"]),
     ("CloudStack", &["cloudstack"]),
     ("Steps of the courses", &["S"]),
 ];

@@ -101,15 +101,17 @@ fn Layout(props: &AppProps) -> Html {
     let is_bare =
         lesson.is_some() || is_simple || is_presenting || is_set("ui", "embed") || is_set("nav", "off");
     let player = html! { <><TimeControls page={page.clone()} /><div class="time-row"><Fetched piece={Piece::TimeSlider} /></div></> };
+    let is_blind = use_store((), |ui: &UiState, ()| ui.is_blind);
     let frame = Frame {
         is_simple,
+        is_blind,
         is_presenting,
         lesson,
         bar: html! { <TopBar page={page.clone()} {is_bare} /> },
         player: (!is_bare).then_some(player),
-        tree: html! { <Fetched piece={Piece::Tree} /> },
+        tree: html! { if !is_blind { <Fetched piece={Piece::Tree} /> } },
         centre: html! { <PanelTabs place={Place::Centre} label="Views" {is_bare} /> },
-        side: html! { <Fetched piece={Piece::Details} /> },
+        side: html! { if !is_blind { <Fetched piece={Piece::Details} /> } },
         dock: html! { <PanelTabs place={Place::Dock} label="Dock" {is_bare} /> },
         above: html! { <Overlays /> },
         folded,
@@ -134,7 +136,7 @@ fn TopBar(TopBarProps { page, is_bare }: &TopBarProps) -> Html {
     let (scenario, version) = use_lab((), |lab, ()| (lab.scenario(), lab.version()));
     // The link to the place Lab has this address.
     let _ = use_lab((), |lab, ()| lab.route.clone());
-    let is_presenting = use_store((), |ui: &UiState, ()| ui.is_presenting);
+    let (is_presenting, is_blind) = use_store((), |ui: &UiState, ()| (ui.is_presenting, ui.is_blind));
     let has_violation = use_lab((), |lab, ()| lab.light().is_some_and(|(_, broken)| broken > 0));
     let on = |act: fn(&Page)| {
         let page = page.clone();
@@ -149,6 +151,7 @@ fn TopBar(TopBarProps { page, is_bare }: &TopBarProps) -> Html {
         has_violation,
         time: is_bare.then(|| html! { <TimeControls page={page.clone()} /> }),
         is_presenting,
+        is_blind,
         onkey,
         onshare: on(|page| yew::platform::spawn_local(share(page.clone()))),
         version,

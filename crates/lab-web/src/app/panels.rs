@@ -10,7 +10,7 @@ use crate::features::availability::Availability;
 use crate::features::cloudstack::Cloud;
 use crate::features::console::ConsolePanel;
 use crate::features::console::editor::Editor;
-use crate::features::console::runner::Load;
+use crate::features::console::runner::{Load, Runner};
 use crate::features::datacenter::Datacenter;
 use crate::features::datacenter::drag::Drag;
 use crate::features::datacenter::layers::LayerSwitches;
@@ -23,7 +23,7 @@ use crate::features::events::Events;
 use crate::features::events::notices::FailureNotices;
 use crate::features::figure::chooser::Chooser;
 use crate::features::figure::other_design::OtherDesignView;
-use crate::features::lists::Lists;
+use crate::features::manager::Manager;
 use crate::features::migration::MigrationPanel;
 use crate::features::migration::curves::Curves;
 use crate::features::placement::Placement;
@@ -41,12 +41,14 @@ use crate::features::wizard::toolbar::menu::WizardMenu;
 use crate::features::workbench::Workbench;
 use crate::state::console::ConsoleShell;
 use crate::state::object::ObjectRef;
+use crate::state::page::current_page;
 
 /// A piece of the page that is fetched when it is first shown.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Piece {
     Datacenter,
     Workbench,
+    Manager,
     Tree,
     Details,
     Console,
@@ -78,6 +80,7 @@ pub fn view(name: &'static str) -> Html {
     let piece = match name {
         "datacenter" => Piece::Datacenter,
         "build" => Piece::Workbench,
+        "lists" => Piece::Manager,
         "migration" => Piece::Migration,
         "console" => Piece::Console,
         "editor" => Piece::Editor,
@@ -113,6 +116,13 @@ pub(super) fn draw_picture(piece: Piece) -> Html {
 
 pub(super) fn draw_workbench(_: Piece) -> Html {
     html! { <Workbench story={html! { <StoryRow /> }} /> }
+}
+
+pub(super) fn draw_manager(_: Piece) -> Html {
+    let run = Callback::from(|line: String| {
+        current_page().iter().for_each(|page| Runner::new(page, load_shell()).run(line.clone().into()));
+    });
+    html! { <Manager {run} picture={html! { <Fetched piece={Piece::Datacenter} /> }} /> }
 }
 
 pub(super) fn draw_editor(_: Piece) -> Html {
@@ -163,7 +173,6 @@ pub(super) fn draw_others(piece: Piece) -> Html {
 fn other_panel(name: &str) -> Option<Html> {
     Some(match name {
         "events" => html! { <Events /> },
-        "lists" => html! { <Lists /> },
         "storage" => html! { <Storage /> },
         "quorum" => html! { <Quorum /> },
         "availability" => {

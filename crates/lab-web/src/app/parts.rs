@@ -106,6 +106,7 @@ entries! {
     designs: designs -> DrawPiece = with_late(panels::draw_designs);
     panels: other_panels -> DrawPiece = with_late(panels::draw_others);
     workbench: workbench -> DrawPiece = with_late(panels::draw_workbench);
+    manager: manager -> DrawPiece = with_late(panels::draw_manager);
     console: shell -> Box<dyn ConsoleShell> = with_late(Box::new(ShellAdapter::default()));
     console: script_writer -> fn(&Session) -> String = with_late(lab_shell::scenario::write_checked);
     samples: samples -> &'static [&'static str] = SAMPLE_TEXTS;
@@ -221,11 +222,12 @@ enum Part {
     Panels,
     Editor,
     Workbench,
+    Manager,
 }
 
 thread_local! {
     /// By [`Part`]. A panel that was fetched once reopens without a "Loading…".
-    static FETCHED: [Cell<Option<DrawPiece>>; 7] = Default::default();
+    static FETCHED: [Cell<Option<DrawPiece>>; 8] = Default::default();
     static STAGE: Cell<Option<DrawPiece>> = const { Cell::new(None) };
 }
 
@@ -242,6 +244,7 @@ fn part_of(piece: Piece) -> Part {
         Piece::OtherDesign | Piece::Chooser => Part::Designs,
         Piece::Editor => Part::Editor,
         Piece::Workbench => Part::Workbench,
+        Piece::Manager => Part::Manager,
         Piece::Panel(_) | Piece::Why(_) | Piece::Traffic(_) | Piece::Curves(_) => Part::Panels,
     }
 }
@@ -256,6 +259,10 @@ pub(super) async fn fetch(piece: Piece) -> Result<DrawPiece, LoadFailed> {
             entry::controls().await?
         }
         Part::Designs => with_figure_styles(entry::designs()).await?,
+        Part::Manager => {
+            load_later_styles().await;
+            entry::manager().await?
+        }
         Part::Panels => {
             load_later_styles().await;
             with_figure_styles(entry::other_panels()).await?

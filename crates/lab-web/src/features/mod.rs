@@ -15,7 +15,7 @@ pub(crate) mod import;
 pub(crate) mod invariants;
 pub(crate) mod layout;
 pub(crate) mod lesson;
-pub(crate) mod lists;
+pub(crate) mod manager;
 pub(crate) mod migration;
 pub(crate) mod palette;
 pub(crate) mod placement;

@@ -38,6 +38,10 @@ const BUILD: [&str; 2] = [
 ];
 const SHARED: &str = "You opened this run from a link. Export-LabScenario prints its commands.";
 
+fn is_blind_by_address() -> bool {
+    crate::platform::switches::is_set("blind", "on")
+}
+
 /// A session as the page holds it.
 pub struct Lab {
     /// The run with its history.
@@ -89,6 +93,11 @@ impl Lab {
     /// The lab with one cluster in focus.
     pub fn about(&self, cluster: ClusterId) -> std::borrow::Cow<'_, World> {
         self.session.world().about(Some(cluster))
+    }
+
+    /// Whether the address or the lesson asks for only what Windows shows.
+    pub(crate) fn is_blind(&self) -> bool {
+        is_blind_by_address() || self.lesson.as_ref().is_some_and(|it| it.is_blind())
     }
 
     /// The preset and seed for an address. `None` for the front page, and for a link, which holds its own.
@@ -169,7 +178,7 @@ impl Lab {
         let mut console = Console::new();
         match route {
             Route::Build => BUILD.iter().for_each(|step| console.note(step)),
-            Route::Link(_) if !session.is_frozen() => console.note(SHARED),
+            Route::Link(_) if !session.is_frozen() && !is_blind_by_address() => console.note(SHARED),
             Route::Link(_)
             | Route::Lesson(_)
             | Route::Set(_)
@@ -297,7 +306,10 @@ impl Lab {
         let is_possible =
             |fix: &Fix| !matches!(fix, Fix::Do(_, command) if self.session.admit(command).is_err());
         let fix = super::actions::fix::fix(&world, refusal, command, object);
-        Reason { fix: fix.filter(|it| self.lesson.is_none() && is_possible(it)).map(Fix::into_button), ..reason(refusal) }
+        Reason {
+            fix: fix.filter(|it| self.lesson.is_none() && is_possible(it)).map(Fix::into_button),
+            ..reason(refusal)
+        }
     }
 
     /// Advances the simulation for a frame that took `wall_ms`. Returns whether it is still running.

@@ -12,7 +12,7 @@ use super::route::Route;
 use super::seek::Step;
 use super::shortcuts::Shortcut;
 use super::store::Store;
-use super::ui::{Dialog, Part, UiState};
+use super::ui::{Dialog, Part, PauseOn, UiState};
 use crate::platform::pump::{Pump, next_speed};
 use crate::widget::button::Reason;
 use crate::widget::status::Mark;
@@ -85,18 +85,23 @@ impl Page {
             }
             .into();
             ui.dialog = None;
+            ui.is_blind = self.lab.read(Lab::is_blind);
             ui.begin_lab(self.lab.read(|lab| lab.lesson.as_ref().map(|it| it.hidden_layers())));
             (ui.done, ui.hints) = (None, !crate::platform::switches::is_set("hints", "off"));
             match self
                 .lab
-                .read(|lab| lab.lesson.as_ref().map(|it| it.panels()))
+                .read(|lab| {
+                    lab.is_blind()
+                        .then(|| vec!["lists", "console"])
+                        .or(lab.lesson.as_ref().map(|it| it.panels()))
+                })
                 .or_else(crate::state::embed::panels)
             {
                 Some(panels) => ui.show_only(&panels),
                 None => ui.show_all(),
             }
         });
-        let pause_on = self.ui.read(|ui| ui.pause_on);
+        let pause_on = self.ui.read(|ui| if ui.is_blind { PauseOn::Nothing } else { ui.pause_on });
         self.lab.write(|lab| lab.pause_on = pause_on);
         self.lab.write(crate::state::autosave::unsent::restore);
         self.start_pump();
@@ -119,6 +124,9 @@ impl Page {
 
     /// Does what a key or a button of the bar asks for.
     pub fn run_shortcut(&self, action: Shortcut) {
+        if self.lab.read(|lab| lab.is_blind() && !action.is_blind(lab.lesson.is_some())) {
+            return;
+        }
         match action {
             Shortcut::RunPause => self.lab.write(|lab| lab.is_running = !lab.is_running),
             Shortcut::Step => self.lab.write(|lab| {

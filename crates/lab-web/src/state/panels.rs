@@ -100,6 +100,12 @@ pub(crate) fn tabs(place: Place, panel_places: &[PanelPlace]) -> Vec<Tab> {
         .collect()
 }
 
+/// A blind session has the Manager and the console. The console's editor has a tab while it is `wanted`.
+pub(crate) fn blind_tabs(place: Place, wanted: &str) -> Vec<Tab> {
+    let is_offered = |name| matches!(name, "lists" | "console") || name == "editor" && wanted == name;
+    TABS.into_iter().filter(|tab| tab.place == place && is_offered(tab.name)).collect()
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;

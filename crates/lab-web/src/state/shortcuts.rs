@@ -21,6 +21,17 @@ pub enum Shortcut {
     Palette,
 }
 
+impl Shortcut {
+    /// True if a blind session has it. Going back would show or mend a fault, except in a lesson, whose start stays.
+    pub(crate) fn is_blind(self, is_in_lesson: bool) -> bool {
+        match self {
+            Self::RunPause | Self::Slower | Self::Faster | Self::Help => true,
+            Self::Undo | Self::Redo => is_in_lesson,
+            Self::Step | Self::StepBack | Self::NextEvent | Self::Present | Self::Palette => false,
+        }
+    }
+}
+
 /// Every shortcut: its `KeyboardEvent.key` value, its effect and its description.
 pub const ALL: &[(&str, Shortcut, &str)] = &[
     (" ", Shortcut::RunPause, "Run or pause"),

@@ -1,5 +1,6 @@
 //! UI state: theme, collapsed parts, tabs and selection. It holds no simulation state.
 
+use lab_shell::windows_view::manager::Branch;
 use lab_stage::scene::Layer;
 use lab_units::map::Set;
 use yew::AttrValue;
@@ -106,6 +107,11 @@ pub enum Dialog {
 }
 
 impl Dialog {
+    /// True if it tells nothing of what has happened in the lab, so that a blind session may open it.
+    pub(crate) fn is_blind(&self) -> bool {
+        matches!(self, Self::Help | Self::Arrange | Self::HandIn | Self::File(..))
+    }
+
     /// The event it explains, by serial number.
     pub(crate) fn explained_event(&self) -> Option<u64> {
         if let Self::Why(serial) = self { Some(*serial) } else { None }
@@ -211,6 +217,11 @@ pub struct UiState {
     own_hidden_layers: Vec<Layer>,
     /// The layers that the open lesson hides. They override the user's choice, and are not saved.
     lesson_hidden_layers: Option<Vec<Layer>>,
+    /// The page offers only the Manager and the console; see [`crate::state::lab::Lab::is_blind`].
+    pub is_blind: bool,
+    /// What the Manager's tree has open.
+    pub manager_branch: Branch,
+    pub is_manager_beside_picture: bool,
     /// The layout for a projector is on.
     pub is_presenting: bool,
     /// The author's page should start from the open run.
@@ -244,6 +255,9 @@ impl Default for UiState {
             simple: None,
             own_hidden_layers: Vec::new(),
             lesson_hidden_layers: None,
+            is_blind: false,
+            manager_branch: Branch::Roles,
+            is_manager_beside_picture: false,
             is_presenting: false,
             wants_exercise: false,
             dialog: None,
@@ -257,6 +271,7 @@ impl UiState {
     pub(crate) fn begin_lab(&mut self, lesson_hidden_layers: Option<Vec<Layer>>) {
         self.opened_panels.clear();
         self.build_hint = None;
+        self.manager_branch = Branch::Roles;
         self.dock = UiState::default().dock;
         self.close_dock();
         self.lesson_hidden_layers = lesson_hidden_layers;
@@ -299,7 +314,8 @@ impl UiState {
 
     /// A reduced layout has the time slider only with the Timeline panel, or on a projector.
     pub(crate) fn has_time_slider(&self) -> bool {
-        self.is_presenting || self.simple.as_ref().is_none_or(|simple| simple.panels.contains(&"timeline"))
+        let has_timeline = self.simple.as_ref().is_none_or(|simple| simple.panels.contains(&"timeline"));
+        !self.is_blind && (self.is_presenting || has_timeline)
     }
 
     /// The layers that the picture leaves out: the lesson's choice in a lesson, else the user's.
@@ -382,10 +398,9 @@ impl UiState {
             .take_if(|key| !matches!(ObjectRef::parse(key), Some(Cluster(_) | Host(_) | Service(_) | Vm(_))));
     }
 
-    /// The parts that are not shown. The Manager has the tree even if that is folded.
+    /// The parts that are not shown.
     pub(crate) fn hidden_parts(&self) -> Set<Part> {
-        let is_managing = self.centre == "lists" && self.simple.is_none();
-        self.folded.iter().copied().filter(|part| *part != Part::Tree || !is_managing).collect()
+        if self.is_blind { [Part::Tree, Part::Side].into_iter().collect() } else { self.folded.clone() }
     }
 
     /// Folds a part away or brings it back.
@@ -473,7 +488,11 @@ impl UiState {
             Place::Centre => &self.centre,
             Place::Dock => &self.dock,
         };
-        let all = panels::tabs(place, &self.panel_places);
+        let all = if self.is_blind {
+            panels::blind_tabs(place, wanted)
+        } else {
+            panels::tabs(place, &self.panel_places)
+        };
         let those = |is_shown: &dyn Fn(&'static str) -> bool| {
             let tabs: Vec<Tab> = all.iter().copied().filter(|tab| is_shown(tab.name)).collect();
             (!tabs.is_empty()).then_some(tabs)

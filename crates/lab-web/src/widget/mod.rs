@@ -18,6 +18,7 @@ pub(crate) mod hand_in;
 pub(crate) mod icon;
 pub(crate) mod knobs;
 pub(crate) mod measure;
+pub(crate) mod menu_keys;
 pub(crate) mod qr;
 pub(crate) mod question;
 pub(crate) mod review;

@@ -29,11 +29,7 @@ pub struct Toast {
 
 /// Draws the notices, oldest first. `onclose` gets the id of a notice to remove, and `onabout` the event to
 /// explain.
-pub(crate) fn toasts(
-    toasts: &[Toast],
-    onclose: &Callback<u32>,
-    onabout: &Callback<u64>,
-) -> Html {
+pub(crate) fn toasts(toasts: &[Toast], onclose: &Callback<u32>, onabout: &Callback<u64>) -> Html {
     html! {
         <div class="toasts" role="status" aria-live="polite">
             { for toasts.iter().map(|toast| html! {

@@ -33,6 +33,15 @@ pub(crate) struct WindowedProps {
     /// The end stays visible while rows are added.
     #[prop_or(false)]
     pub follows: bool,
+    /// The user selects its rows, and the selected one is kept in view.
+    #[prop_or(false)]
+    pub is_grid: bool,
+    /// A heading was pressed.
+    #[prop_or_default]
+    pub onsort: Option<Callback<usize>>,
+    /// The column by which it is sorted, and whether in reverse.
+    #[prop_or_default]
+    pub order: Option<(usize, bool)>,
 }
 
 /// The visible rows: first and one past the last.
@@ -90,6 +99,18 @@ pub(crate) fn Windowed(props: &WindowedProps) -> Html {
             }
         }
     });
+    use_effect_with(props.selected.filter(|_| props.is_grid), {
+        let frame = frame.clone();
+        move |selected| {
+            if let Some((element, index)) = frame.cast::<web_sys::Element>().zip(*selected) {
+                // The headings take the height of one row.
+                let (top, row) = ((index as u32 * row_px) as i32, row_px as i32);
+                element.set_scroll_top(
+                    element.scroll_top().max(top + 2 * row - element.client_height()).min(top),
+                );
+            }
+        }
+    });
     let onscroll = {
         let (frame, may_follow) = (frame.clone(), props.follows);
         Callback::from(move |_: Event| {
@@ -100,10 +121,11 @@ pub(crate) fn Windowed(props: &WindowedProps) -> Html {
         })
     };
     html! {
-        <div class={classes!("events", props.class)} ref={frame} {onscroll} role="table" aria-label={&props.label}
+        <div class={classes!("events", props.class)} ref={frame} {onscroll} role={if props.is_grid { "grid" } else { "table" }} aria-label={&props.label}
+            aria-activedescendant={props.selected.filter(|it| props.is_grid && (first..last).contains(it)).map(|_| selected_id(props))}
             aria-rowcount={(count + 1).to_string()} tabindex="0">
             <div class="event-row event-head" role="row" aria-rowindex="1">
-                { for props.columns.iter().map(|h| html! { <span role="columnheader">{ *h }</span> }) }
+                { for props.columns.iter().enumerate().map(|(column, text)| render_heading(props, column, text)) }
             </div>
             <div class="event-rail" ref={rail} role="rowgroup">
                 <div ref={inner} role="presentation">
@@ -114,10 +136,30 @@ pub(crate) fn Windowed(props: &WindowedProps) -> Html {
     }
 }
 
-fn render_row(props: &WindowedProps, index: usize) -> Html {
-    let selected = (props.selected == Some(index)).then_some("is-selected");
+fn render_heading(props: &WindowedProps, column: usize, text: &'static str) -> Html {
+    let Some(onsort) = &props.onsort else { return html! { <span role="columnheader">{ text }</span> } };
+    let sort =
+        props.order.filter(|it| it.0 == column).map(|it| if it.1 { "descending" } else { "ascending" });
     html! {
-        <div class={classes!("event-row", selected)} id={props.row_id.as_ref().map(|id| id.emit(index))} role="row" aria-rowindex={(index + 2).to_string()}>
+        <span role="columnheader" aria-sort={sort}><button type="button" onclick={onsort.reform(move |_| column)}>{ text }</button></span>
+    }
+}
+
+/// The id of a grid's selected row, by which a screen reader finds it.
+fn selected_id(props: &WindowedProps) -> String {
+    format!("selected-{}-{}", props.label.replace(' ', "-"), props.selected.unwrap_or_default())
+}
+
+fn render_row(props: &WindowedProps, index: usize) -> Html {
+    let is_selected = props.selected == Some(index);
+    let id = props
+        .row_id
+        .as_ref()
+        .map(|id| id.emit(index))
+        .or_else(|| (props.is_grid && is_selected).then(|| selected_id(props)));
+    html! {
+        <div class={classes!("event-row", is_selected.then_some("is-selected"))} {id} role="row" aria-rowindex={(index + 2).to_string()}
+            aria-selected={props.is_grid.then(|| is_selected.to_string())}>
             { props.cells.emit(index) }
         </div>
     }

@@ -76,7 +76,7 @@ mod tests {
         let form = ("Mine", "Start it.", "", "always", "1", goals, vec!["Use-LabPreset empty"], 0_usize);
         let stored = STANDARD.encode(postcard::to_vec(&form).expect("it is small"));
         let text = Draft::from_stored(&stored).expect("it opens").text();
-        let head = "---\nwolfpack: lesson 2\ntitle: Mine\nminutes: 15\nvariants: 1\nhints: always\n---\n";
+        let head = "---\nwolfpack: lesson 3\ntitle: Mine\nminutes: 15\nvariants: 1\nhints: always\n---\n";
         assert!(text.starts_with(head), "{text}");
     }
 

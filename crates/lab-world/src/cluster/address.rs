@@ -1,11 +1,13 @@
 //! The network that an IP address of a cluster or role depends on (facts: roles §1).
 
-use lab_cluster::{CORE_GROUP, ClusterService, Database, InterfaceState};
+use lab_cluster::{CORE_GROUP, ClusterService, Database, InterfaceState, VmFailure};
 use lab_units::{ClusterId, GroupId, HostId, Name, NicId};
 
 use crate::admin::Key;
+use crate::fault::{DUPLICATE_ADDRESS, Fault, FaultTarget};
 use crate::network::connectivity::bits_of;
 use crate::state::{NetworkRole, Nic};
+use crate::upkeep::NameState;
 use crate::upkeep::edit::Stored;
 use crate::upkeep::store::Place;
 use crate::world::{Cx, World};
@@ -116,17 +118,31 @@ impl World {
         }
     }
 
-    /// True while the cluster's address has failed with the interface that holds it.
+    /// True while the cluster's address has failed, because another computer has it.
+    #[must_use]
+    pub fn has_duplicate_address(&self, cluster: ClusterId) -> bool {
+        let failed = NameState::Failed(VmFailure::DuplicateAddress);
+        self.clusters.get(cluster).is_some_and(|it| it.name_state == failed)
+    }
+
+    /// True while the cluster's address has failed: it is a duplicate, or the interface that holds it has failed.
     #[must_use]
     pub fn has_failed_address(&self, cluster: ClusterId) -> bool {
+        if self.has_duplicate_address(cluster) {
+            return true;
+        }
         let owner = self.database_of(cluster).and_then(Database::core).map(|(_, core)| core.owner);
         let host = owner.and_then(|owner| self.clusters[cluster].nodes.get(&owner));
         host.and_then(|host| self.hosts[*host].service()).is_some_and(ClusterService::has_failed_address)
     }
 
-    /// A new address of the cluster may be on another network, which the nodes must know.
-    pub(super) fn report_new_address(&mut self, key: &Key, cx: &mut Cx<'_>) {
+    /// A new address of the cluster may be on another network, which the nodes must know. It is no duplicate.
+    pub(super) fn report_new_address(&mut self, key: &Key, name: &Name, cx: &mut Cx<'_>) {
         if *key == Key::addresses_of(CORE_GROUP) {
+            if name.is(FIRST_ADDRESS) {
+                let target = FaultTarget::Cluster(self.cluster_id());
+                self.clear(Fault { name: DUPLICATE_ADDRESS, target }, cx);
+            }
             Vec::from_iter(self.node_hosts()).into_iter().for_each(|host| self.report_adapters(host, cx));
         }
     }

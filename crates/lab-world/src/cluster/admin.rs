@@ -22,7 +22,7 @@ commands! { |world, now, cx|
             admit world.admit_write(key, name, value),
             run {
                 world.store_cluster_value(key.clone(), name.as_str(), value);
-                world.report_new_address(&key, cx);
+                world.report_new_address(&key, &name, cx);
                 world.on_limits_changed(cx);
             },
             for_cluster true;

@@ -54,8 +54,9 @@ impl World {
         let networks = self.network_roles(hosts);
         let used =
             || networks.iter().filter(|(_, role)| **role != NetworkRole::None).map(|(network, _)| *network);
-        let talk =
-            |a, b| used().any(|network| self.cluster_path(a, b, network) && self.cluster_path(b, a, network));
+        let talk = |a, b| {
+            used().any(|network| self.heartbeat_path(a, b, network) && self.heartbeat_path(b, a, network))
+        };
         let first = self.host_name(hosts[0]);
         let Some(&other) = hosts[1..].iter().find(|host| !talk(hosts[0], **host)) else {
             let has_link = used().filter_map(|it| self.nic_on(hosts[0], it)).any(|nic| self.has_link(nic));

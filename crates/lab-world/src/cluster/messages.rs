@@ -65,6 +65,9 @@ impl World {
         cx: &mut Cx<'_>,
     ) {
         cx.count_steps(receivers.len() as u64 - 1);
+        if self.blocks_cluster_port(sender) {
+            return;
+        }
         let (cause, mut outlet) = (cx.cause(), self.outlet(sender));
         // On Windows a change shows only once a majority has it (Microsoft, “Additional Information About Quorum Modes”).
         // Here it shows as it is sent, so a failure of the leader in that same instant must not take it back.
@@ -75,6 +78,7 @@ impl World {
             if self.is_paused(to) {
                 self.hold_while_paused(Due::Deliver { to, from, message: Box::new(message.clone()), sender });
             } else if !self.would_ignore(to, from, message)
+                && !self.blocks_cluster_port(to)
                 && match &outlet {
                     _ if has_left => true,
                     Some(outlet) => self.network_from(outlet, to).is_some(),

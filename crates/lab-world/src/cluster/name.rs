@@ -3,7 +3,7 @@
 use lab_cluster::VmFailure;
 use lab_units::{ClusterId, HostId};
 
-use crate::fault::{DNS_DENIED, FaultTarget};
+use crate::fault::{DNS_DENIED, DUPLICATE_ADDRESS, FaultTarget};
 use crate::upkeep::{NameAction, NameState, UpkeepDue, UpkeepEvent, log};
 use crate::world::{Cx, World};
 
@@ -11,10 +11,12 @@ impl World {
     pub(crate) fn act_on_name(&mut self, action: NameAction, cx: &mut Cx<'_>) {
         let has_directory = self.has_directory(Some(self.cluster_id()));
         let is_denied = self.has_fault(DNS_DENIED, FaultTarget::Cluster(self.cluster_id()));
+        let is_taken = self.has_fault(DUPLICATE_ADDRESS, FaultTarget::Cluster(self.cluster_id()));
         let cluster = self.cluster_mut();
         cluster.needs_repair &= action != NameAction::Repair || !has_directory;
         cluster.name_state = match action {
             NameAction::Stop => NameState::Offline,
+            _ if is_taken => NameState::Failed(VmFailure::DuplicateAddress),
             _ if !has_directory => NameState::Failed(VmFailure::NoDirectory),
             _ if cluster.needs_repair => NameState::Failed(VmFailure::NameAccount),
             _ if is_denied => NameState::Failed(VmFailure::Dns),

@@ -7,6 +7,7 @@ use lab_cluster::{ShareCommand, ShareReply, Tag, Witness};
 use lab_units::{ClusterId, HostId, Name, VmId};
 
 use crate::event::Event;
+use crate::fault::{Fault, FaultTarget, WITNESS_ACCESS_DENIED};
 use crate::refusal::Refusal;
 use crate::state::{InstanceState, Power, WitnessShare};
 use crate::version_checks::admit_in_cluster;
@@ -52,14 +53,19 @@ impl World {
         paths.find(|path| self.vm_serving(path).is_none()).map(|path| path.trim_end_matches('\\').into())
     }
 
-    /// True if the witness's share, or its blob, answers the nodes that reach it.
+    /// True if the witness's share, or its blob, answers the nodes that reach it, and lets them in.
     pub(crate) fn is_share_up(&self) -> bool {
+        let is_refused = self.cluster().is_some_and(|cluster| cluster.needs_repair)
+            || self.has_fault(WITNESS_ACCESS_DENIED, FaultTarget::Cluster(self.cluster_id()));
+        self.witness_share().is_some_and(|share| share.cloud || !is_refused) && self.is_share_server_up()
+    }
+
+    /// True if the server of the witness's share, or of its blob, is running.
+    pub fn is_share_server_up(&self) -> bool {
         self.witness_share().is_some_and(|share| {
             let server = self.vm_serving(share.name.as_str());
-            let is_let_in = share.cloud || self.cluster().is_none_or(|cluster| !cluster.needs_repair);
             let is_down = |name| self.hosts.iter().any(|(id, it)| it.name.is(name) && !self.runs_windows(id));
             share.up
-                && is_let_in
                 && !WitnessShare::server(share.name.as_str()).is_some_and(is_down)
                 && server.is_none_or(|vm| self.serves(vm))
         })
@@ -107,6 +113,7 @@ impl World {
 
     pub(crate) fn add_witness_share(&mut self, name: Name, cloud: bool, cx: &mut Cx<'_>) {
         let cluster = self.cluster_id();
+        self.clear(Fault { name: WITNESS_ACCESS_DENIED, target: FaultTarget::Cluster(cluster) }, cx);
         self.cluster_part()
             .witness_shares
             .insert(cluster, WitnessShare { name, cloud, up: true, lock: None, tag: Tag::default() });

@@ -7,6 +7,7 @@ use lab_units::{Bytes, HostId, Name, NodeId, Pages, VmId};
 use crate::command::{Feature, VmAction, VmSpec, WorkloadSpec};
 use crate::due::Due;
 use crate::event::{Event, VmStop};
+use crate::fault::{DISK_ACCESS_DENIED, FaultTarget, LOGON_RIGHT_REMOVED};
 use crate::guest::{LayoutError, Memory, Pattern, Profile, Workload, Writer, Writes};
 use crate::limits::{Limit, admit_count, admit_name, admit_range};
 use crate::refusal::{GuestRefusal, Quantity, Refusal, StorageRefusal};
@@ -292,6 +293,8 @@ impl World {
                 Err(UpkeepRefusal::VersionNotSupported(vm.name.clone(), host.name.clone()).into())
             }
             Err(VmFailure::TooManyProcessors) => self.admit_processors_on(id, vm.registered),
+            Err(VmFailure::NoLogonRight) => Err(UpkeepRefusal::NoLogonRight(host.name.clone()).into()),
+            Err(VmFailure::DiskAccessDenied) => Err(UpkeepRefusal::DiskAccessDenied(vm.name.clone()).into()),
             Err(VmFailure::NoSanPort) => Err(StorageRefusal::NoNpiv(host.name.clone()).into()),
             Err(VmFailure::NotBootable) => Err(StorageRefusal::NotBootable(vm.name.clone()).into()),
             Err(_) => {
@@ -331,6 +334,12 @@ impl World {
         let (machine, guest) = (&self.hosts[host], &self.vms[vm]);
         if !machine.features.contains(&Feature::HyperV) {
             return Err(VmFailure::NoSwitch);
+        }
+        if self.has_fault(LOGON_RIGHT_REMOVED, FaultTarget::Host(host)) {
+            return Err(VmFailure::NoLogonRight);
+        }
+        if self.has_fault(DISK_ACCESS_DENIED, FaultTarget::Vm(vm)) {
+            return Err(VmFailure::DiskAccessDenied);
         }
         if !self.runs_version(host, guest.config.version) {
             return Err(VmFailure::Version);

@@ -8,10 +8,14 @@ mod moment;
 mod cluster {
     pub(super) mod directory_down;
     pub(super) mod dns_denied;
+    pub(super) mod duplicate_address;
     pub(super) mod name_deleted;
+    pub(super) mod witness_access_denied;
     pub(super) mod witness_lost;
 }
 mod host {
+    pub(super) mod cluster_port_blocked;
+    pub(super) mod logon_right_removed;
     pub(super) mod node_hung;
     pub(super) mod node_slow;
     pub(super) mod power_lost;
@@ -40,6 +44,7 @@ mod storage {
 mod vm {
     pub(super) mod backup;
     pub(super) mod deadlock;
+    pub(super) mod disk_access_denied;
     pub(super) mod guest_crash;
     pub(super) mod guest_hung;
     pub(super) mod service_crash;
@@ -140,6 +145,11 @@ pub const ALL: &[Kind] = &[
     cluster::dns_denied::KIND,
     cluster::directory_down::KIND,
     vm::vm_paused::KIND,
+    host::cluster_port_blocked::KIND,
+    cluster::witness_access_denied::KIND,
+    cluster::duplicate_address::KIND,
+    host::logon_right_removed::KIND,
+    vm::disk_access_denied::KIND,
     storage::drive_lost::KIND,
     storage::drive_failed::KIND,
     storage::drive_slow::KIND,
@@ -153,6 +163,8 @@ pub const ALL: &[Kind] = &[
 pub const NODE_HUNG: &str = host::node_hung::KIND.name;
 /// A full dirty region log. It ends with a scan of the volume.
 pub const DIRTY_LOG_FULL: &str = storage::dirty_log_full::KIND.name;
+/// Others have filled the pool of an array.
+pub const POOL_FULL: &str = storage::pool_full::KIND.name;
 /// Everything in a site is gone.
 pub const SITE_LOST: &str = site::site_lost::KIND.name;
 /// The link between the sites is cut.
@@ -175,10 +187,33 @@ pub const VM_STUCK: &str = vm::vm_stuck::KIND.name;
 pub const GUEST_HUNG: &str = vm::guest_hung::KIND.name;
 /// A VM stands still for some seconds (facts: guest-clusters §5).
 pub const VM_PAUSED: &str = vm::vm_paused::KIND.name;
+/// The firewall of a node drops the cluster's port (facts: changes §1).
+pub const CLUSTER_PORT_BLOCKED: &str = host::cluster_port_blocked::KIND.name;
+/// The witness share refuses the cluster (facts: changes §2).
+pub const WITNESS_ACCESS_DENIED: &str = cluster::witness_access_denied::KIND.name;
+/// Another computer has the cluster's address (facts: changes §3).
+pub const DUPLICATE_ADDRESS: &str = cluster::duplicate_address::KIND.name;
+/// The VMs of a host may not log on as a service (facts: changes §4).
+pub const LOGON_RIGHT_REMOVED: &str = host::logon_right_removed::KIND.name;
+/// A VM may not open its virtual disk (facts: changes §5).
+pub const DISK_ACCESS_DENIED: &str = vm::disk_access_denied::KIND.name;
 
 /// Faults in which no component is lost, so redundancy does not help. The search for weak points skips them.
-pub const TROUBLE: [&str; 8] =
-    [GUEST_HUNG, VM_STUCK, DEADLOCK, BACKUP, NAME_DELETED, DNS_DENIED, DIRECTORY_DOWN, VM_PAUSED];
+pub const TROUBLE: [&str; 13] = [
+    GUEST_HUNG,
+    VM_STUCK,
+    DEADLOCK,
+    BACKUP,
+    NAME_DELETED,
+    DNS_DENIED,
+    DIRECTORY_DOWN,
+    VM_PAUSED,
+    CLUSTER_PORT_BLOCKED,
+    WITNESS_ACCESS_DENIED,
+    DUPLICATE_ADDRESS,
+    LOGON_RIGHT_REMOVED,
+    DISK_ACCESS_DENIED,
+];
 
 /// The failure with this console name, in any case.
 pub fn find(name: &str) -> Option<&'static Kind> {
@@ -250,6 +285,12 @@ impl World {
     pub(crate) fn has_adapter_faults(&self, network: NetworkId) -> bool {
         let is_on_it = |nic| self.nics.get(nic).is_some_and(|nic| nic.network == network);
         self.faults.iter().any(|fault| matches!(fault.target, FaultTarget::Nic(nic) if is_on_it(nic)))
+    }
+
+    /// True if the firewall of this machine drops the messages and heartbeats of the cluster service.
+    #[inline]
+    pub fn blocks_cluster_port(&self, host: HostId) -> bool {
+        self.has_fault(CLUSTER_PORT_BLOCKED, FaultTarget::Host(host))
     }
 
     /// True if this NIC can send.

@@ -14,6 +14,7 @@ use lab_units::{BitsPerSec, ClusterId, HostId, Name, NetworkId, NicId, NodeId, N
 use crate::due::Due;
 use crate::event::Event;
 use crate::guest_os::Port;
+use crate::obstacle::Obstacle;
 use crate::refusal::{ClusterRefusal, Quantity, Refusal};
 use crate::route::{Loss, Route};
 use crate::state::{Host, NetworkRole, Power};
@@ -121,13 +122,22 @@ impl World {
         ports.is_some_and(|(from, to)| from.reaches(to, &self.networks[network]))
     }
 
-    /// Answers [`Self::cluster_path`] on one network for many pairs, by their places among the `machines`.
+    /// The same for the heartbeats and messages of the cluster service, which a firewall may drop.
+    pub fn heartbeat_path(&self, from: HostId, to: HostId, network: NetworkId) -> bool {
+        self.cluster_path(from, to, network)
+            && !self.blocks_cluster_port(from)
+            && !self.blocks_cluster_port(to)
+    }
+
+    /// Answers [`Self::heartbeat_path`] on one network for many pairs, by their places among the `machines`.
     pub fn paths_among(
         &self,
         machines: &[HostId],
         network: NetworkId,
     ) -> impl Fn(usize, usize) -> bool + use<'_> {
-        let ports: Vec<_> = machines.iter().map(|machine| self.cluster_port(*machine, network)).collect();
+        let open_port =
+            |it: &HostId| self.cluster_port(*it, network).filter(|_| !self.blocks_cluster_port(*it));
+        let ports: Vec<_> = machines.iter().map(open_port).collect();
         let network = &self.networks[network];
         move |from, to| ports[from].zip(ports[to]).is_some_and(|(from, to)| from.reaches(to, network))
     }
@@ -356,7 +366,7 @@ impl World {
             node: driver.map(|it| it.node),
             remote: driver.map_or(NodeSet::EMPTY, |it| it.remote),
             subnet: self.subnet(host, network),
-            port: self.cluster_port(host, network),
+            port: self.cluster_port(host, network).filter(|_| !self.blocks_cluster_port(host)),
             paused: self.is_paused(host),
         }
     }
@@ -437,7 +447,10 @@ impl World {
             self.feed(host, Input::RouteUp { peer: node, network }, cx);
         } else {
             let event = cx.emit_as_cause(Event::RouteDown { host, peer, network, silent });
-            self.record_obstacles(event, self.path_obstacle(peer, host, network).as_slice());
+            let firewall = [host, peer].into_iter().find(|it| self.blocks_cluster_port(*it));
+            let obstacle =
+                self.path_obstacle(peer, host, network).or(firewall.map(Obstacle::ClusterPortBlocked));
+            self.record_obstacles(event, obstacle.as_slice());
             if let Some(network) = self.only_closed_network(host, peer) {
                 cx.emit(Event::OnlyClosedNetwork { host, peer, network });
             }
@@ -456,7 +469,7 @@ impl World {
         let mut closed =
             networks.filter(|(_, role)| **role == NetworkRole::None).map(|(network, _)| *network);
         closed.find(|network| {
-            self.cluster_path(host, peer, *network) && self.cluster_path(peer, host, *network)
+            self.heartbeat_path(host, peer, *network) && self.heartbeat_path(peer, host, *network)
         })
     }
 

@@ -49,6 +49,8 @@ pub enum Obstacle {
     PerformanceFilter(NicId),
     /// Client for Microsoft Networks or File and Printer Sharing is not bound to the adapter.
     NoSmbBinding(NicId),
+    /// The firewall of the node drops port 3343.
+    ClusterPortBlocked(HostId),
     /// Every network is excluded from live migration, or closed to the cluster.
     NoMigrationNetwork,
     /// No adapter of the VM is connected to a switch that leads to its users.

@@ -145,6 +145,9 @@ state! {
         pub arrays: Arena<ArrayId, Array>,
         pub luns: Arena<LunId, Lun>,
         pub targets: Arena<TargetId, Target>,
+        /// When the only path of a session went down or came back. No rule reads it: the loss of the disk has its own
+        /// events, and only the initiator's log tells of the path.
+        pub single_paths: lab_kernel::Log<(SimTime, crate::Event)>,
         pub csvs: Arena<CsvId, Csv>,
         /// The names that deleted arrays, disks and volumes have in old events. No rule reads them.
         pub(crate) former_arrays: Vec<(ArrayId, Name)>,
@@ -305,6 +308,7 @@ impl World {
             downtime: Shared::default(),
             downtime_log: lab_kernel::Log::default(),
             obstacles: lab_kernel::Log::default(),
+            single_paths: lab_kernel::Log::default(),
             motives: lab_kernel::Log::default(),
             users: Shared::default(),
             sent_orders: Shared::default(),

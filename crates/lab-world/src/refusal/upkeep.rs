@@ -74,6 +74,14 @@ refusals! {
             remedy "Use a node's name instead.", rule "facts: directory §1";
         ObjectDeleted(cluster: Name) => "Active Directory has no computer object {cluster}.",
             remedy "Restore it with Restore-ADObject, then repair the name.", rule "facts: directory §1";
+        NoShareWitness(cluster: Name) => "{cluster} has no file share witness.",
+            remedy "Set-ClusterQuorum -FileShareWitness gives it one.", rule "facts: changes §2";
+        NoOwnDisk(vm: Name) => "{vm} was not created with a virtual disk.",
+            remedy "Choose a VM that was.", rule "the lab";
+        NoLogonRight(host: Name) => "VMs may not log on as a service on {host} (0x80070569).",
+            remedy "Run gpupdate /force on that host, and correct the policy.", rule "facts: changes §4";
+        DiskAccessDenied(vm: Name) => "{vm} has no permission to open its virtual disk (0x80070005).",
+            remedy "Grant its account full control of the file with icacls.", rule "facts: changes §5";
         NodeTooOld(host: Name, level: Name)
             => "{host} would be older than the cluster's functional level, {level} (1547).",
             remedy "Upgrade the host with Update-LabHost. A level cannot be lowered.",

@@ -253,7 +253,7 @@ impl World {
         for drive in drives.iter().filter(|it| !excluded.iter().any(|path| it.file.path.is(path.as_str()))) {
             let (data, padding) = self.data_and_padding(drive);
             (disks.size, disks.data) = (disks.size + drive.file.size, disks.data + data);
-            disks.padding = disks.padding + padding;
+            disks.padding += padding;
         }
         if let Some(upstream) = model.receiving(id) {
             disks = Disks { excluded: disks.excluded, ..upstream.disks };

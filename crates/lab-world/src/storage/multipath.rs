@@ -122,7 +122,7 @@ impl World {
     }
 
     /// True if MPIO is installed on `host`, and claims the disks of this array.
-    pub(crate) fn has_mpio_for(&self, host: HostId, array: ArrayId) -> bool {
+    pub fn has_mpio_for(&self, host: HostId, array: ArrayId) -> bool {
         let machine = &self.hosts[host];
         machine.features.contains(&Feature::MultipathIo)
             && (self.arrays[array].kind != ArrayKind::Iscsi || machine.claimed_buses.contains(&Bus::Iscsi))
@@ -287,7 +287,6 @@ impl World {
             .with_guests()
             .iter()
             .flat_map(|(host, machine)| machine.sessions.iter().map(move |entry| (host, entry)))
-            .filter(|(_, (_, session))| session.len() > 1)
             .flat_map(|(host, (target, session))| session.iter().map(move |path| (host, *target, path)))
             .map(|(host, target, (network, path))| (host, target, *network, path.told))
             .filter(|(host, target, network, told)| self.path_up(*host, *target, *network) != *told)
@@ -296,7 +295,12 @@ impl World {
         for (host, target, network, up) in changed {
             let session = self.initiator_mut(host).sessions.get_mut(&target).expect("it was just seen");
             session.get_mut(&network).expect("it was just seen").told = up;
-            cx.emit(Event::PathChanged { host, target, network, up });
+            let (is_single, event) = (session.len() == 1, Event::PathChanged { host, target, network, up });
+            if is_single {
+                self.storage_part().single_paths.push((cx.now(), event));
+            } else {
+                cx.emit(event);
+            }
         }
     }
 

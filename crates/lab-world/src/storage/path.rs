@@ -1,7 +1,7 @@
 //! The path from a host to a LUN, and what happens when it breaks.
 
 use lab_cluster::{Group, GroupState, Wanted};
-use lab_units::{ArrayId, CsvId, HostId, LunId};
+use lab_units::{ArrayId, CsvId, HostId, LunId, NetworkId};
 
 use crate::command::{ArrayKind, ScsiAction, ScsiSpec};
 use crate::event::Event;
@@ -18,12 +18,18 @@ impl World {
         };
         let wired = storage.is_direct() && (machine.guest.is_none() || self.is_pool(array))
             || storage.portals().any(|network| self.portal_answers(host, array, network));
-        storage.serves()
-            && wired
-            && machine.power != Power::Off
-            && !self.storage_cut.contains(&host)
-            && !self.storage_cut.contains(&self.host_under(host))
-            && self.site_hooks().is_none_or(|hooks| !(hooks.hides_array)(self, host, array))
+        storage.serves() && wired && machine.power != Power::Off && !self.is_cut_off_from(host, array)
+    }
+
+    /// True if packets pass between a host and one portal, whether or not the array serves them.
+    pub fn has_path_to_portal(&self, host: HostId, array: ArrayId, network: NetworkId) -> bool {
+        self.portal_answers(host, array, network) && !self.is_cut_off_from(host, array)
+    }
+
+    fn is_cut_off_from(&self, host: HostId, array: ArrayId) -> bool {
+        self.storage_cut.contains(&host)
+            || self.storage_cut.contains(&self.host_under(host))
+            || self.site_hooks().is_some_and(|hooks| (hooks.hides_array)(self, host, array))
     }
 
     /// True if a command of `host` arrives at `lun` now.

@@ -80,7 +80,7 @@ impl World {
 
 impl Array {
     /// True if it lets initiators in and serves them. Assumed: an expired licence ends the service.
-    pub(crate) fn serves(&self) -> bool {
+    pub fn serves(&self) -> bool {
         self.up
             && self.software.as_ref().is_none_or(|software| {
                 software.open.contains(&ISCSI_PORT) && software.licence != Licence::Expired

@@ -131,17 +131,33 @@ pub(super) fn apart(world: &World, one: HostId, other: HostId) -> Line {
     Line::new(&[Subject::Host(one), Subject::Host(other)], text)
 }
 
+/// True if both are nodes of one cluster that uses the network, and both have an adapter there.
+fn is_used_between(world: &World, pair: [HostId; 2], network: NetworkId) -> bool {
+    let cluster = world.cluster_of(pair[0]).filter(|it| world.cluster_of(pair[1]) == Some(*it));
+    let role = cluster.and_then(|it| world.clusters[it].networks.get(&network));
+    role.is_some_and(|it| *it != crate::state::NetworkRole::None)
+        && pair.iter().all(|host| world.cluster_nic(*host, network).is_some())
+}
+
+fn unreachable_line(world: &World, pair: [HostId; 2], network: NetworkId) -> Line {
+    let ([one, other], name) = (pair.map(|it| world.host_name(it)), &world.networks[network].name);
+    let text = format!("{one} and {other} do not reach each other on {name}, using UDP on port 3343.");
+    Line::new(&[Subject::Network(network)], text)
+}
+
 /// Two nodes that only one network connects have a single point of failure, too (facts: validation §5).
 pub(super) fn communication(world: &World, hosts: &[HostId]) -> Verdict {
     let has_several = common_networks(world, hosts).len() > 1;
     let networks = Vec::from_iter(world.networks.ids().filter(|id| !world.is_kept_for_storage(hosts, *id)));
-    let mut deaf = Vec::new();
+    let (mut deaf, mut broken) = (Vec::new(), Vec::new());
     let mut lone: Set<NetworkId> = Set::new();
     for (index, a) in hosts.iter().enumerate() {
         for b in &hosts[index + 1..] {
             let talk = |network: &&NetworkId| {
-                world.cluster_path(*a, *b, **network) && world.cluster_path(*b, *a, **network)
+                world.heartbeat_path(*a, *b, **network) && world.heartbeat_path(*b, *a, **network)
             };
+            let is_broken = |it: &&NetworkId| is_used_between(world, [*a, *b], **it) && !talk(it);
+            broken.extend(networks.iter().filter(is_broken).map(|it| unreachable_line(world, [*a, *b], *it)));
             match Vec::from_iter(networks.iter().filter(talk))[..] {
                 [] => deaf.push([*a, *b]),
                 [only] if has_several => _ = lone.insert(*only),
@@ -159,6 +175,9 @@ pub(super) fn communication(world: &World, hosts: &[HostId]) -> Verdict {
             Line { about: at_fault.copied().map(Subject::Host).collect(), ..apart(world, pair[0], pair[1]) }
         };
         return Verdict { outcome: Outcome::Failed, lines: deaf.iter().map(line).collect() };
+    }
+    if !broken.is_empty() {
+        return Verdict { outcome: Outcome::Failed, lines: broken };
     }
     let single = |network: &NetworkId| {
         let name = &world.networks[*network].name;

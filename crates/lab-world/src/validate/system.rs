@@ -4,7 +4,7 @@ use lab_cluster::{host_rules, may_be_mixed};
 use lab_units::map::Set;
 use lab_units::{HostId, WindowsVersion};
 
-use super::{Line, Verdict, host_lines};
+use super::{Line, Subject, Verdict, host_lines};
 use crate::command::Feature;
 use crate::processor::vendor;
 use crate::state::Outcome;
@@ -101,6 +101,14 @@ pub(super) fn services(world: &World, hosts: &[HostId]) -> Verdict {
 
 /// Up to 2012 R2 every node must be in the domain (facts: validation §5).
 pub(super) fn domain(world: &World, hosts: &[HostId]) -> Verdict {
+    let cut_off =
+        hosts.iter().filter(|it| world.hosts[**it].domain && !world.has_directory(world.cluster_of(**it)));
+    let lines = Vec::from_iter(cut_off.map(|it| {
+        Line::new(&[Subject::Host(*it)], format!("{} reaches no domain controller.", world.host_name(*it)))
+    }));
+    if !lines.is_empty() {
+        return Verdict { outcome: Outcome::Failed, lines };
+    }
     let outside = host_lines(world, hosts, &|host| {
         (!host.domain).then(|| format!("{} is not in a domain.", host.name))
     });

@@ -12,6 +12,7 @@ const WORLDS: [(&str, &str); 3] = [
     ("16 hosts, 64 LUNs, 200 VMs", "Use-LabPreset datacenter -Nodes 16 -Luns 64 -VMs 200 -Era 2022"),
     ("64 hosts, 8,000 VMs", "Use-LabPreset datacenter -Nodes 64 -Luns 64 -VMs 8000 -Era 2022"),
 ];
+const SCROLL_MANAGER: &str = "(i) => { const f = document.querySelector('.manager [role=grid]'); f.scrollTop = i * 280; f.dispatchEvent(new Event('scroll')); }";
 const FRAMES: u32 = 120;
 /// How long the page is watched to find its share of a core.
 const WATCHED_S: f64 = 4.0;
@@ -21,6 +22,7 @@ fn main() {
     in_browser_with(Setup::complete(), measure_guests);
     in_browser_with(Setup::complete(), measure_figure);
     in_browser_with(Setup::complete(), measure_workbench);
+    in_browser_with(Setup::complete(), measure_cluster_events);
     for (name, preset) in WORLDS {
         in_browser_with(Setup::complete(), |tab| measure(tab, name, preset));
     }
@@ -83,6 +85,26 @@ fn measure_workbench(tab: &Tab) {
     world.drag("#bench .vm", "#bench .host-card");
 }
 
+/// A network of 32 nodes that flaps for 26 hours leaves 100,000 events.
+fn measure_cluster_events(tab: &Tab) {
+    let world = open(tab, "100,000 events in the Manager");
+    world.line(
+        "Use-LabPreset cluster -Nodes 32; Invoke-LabFault NetworkFlapping Heartbeat; Wait-Lab 26h",
+        "built",
+    );
+    tab.find("tab", "Manager").click();
+    tab.find("button", "Cluster Events").click();
+    tab.css(".manager .of-log");
+    world.frames("they scroll", "0", SCROLL_MANAGER, false);
+    world.frames("they are filtered", "0", &search_manager("[1127, 1130][i % 2]"), false);
+}
+
+fn search_manager(text: &str) -> String {
+    format!(
+        "(i) => {{ const f = document.querySelector('.manager input'); f.value = {text}; f.dispatchEvent(new Event('input', {{ bubbles: true }})); }}"
+    )
+}
+
 fn measure_guests(tab: &Tab) {
     let world = open(tab, "8 hosts, 64 guests");
     world.line("Use-LabPreset guest-cluster -Era 2012R2 -Nodes 64 -Hosts 8", "built");
@@ -104,7 +126,7 @@ fn measure(tab: &Tab, name: &'static str, preset: &str) {
     world.click("choose a VM", "[id^=diagram-vm-], [id^=link-vm-]", "");
     world.drag("[id^=diagram-vm-], [id^=link-vm-], [id^=tree-vm-]", "[id^=diagram-host-]");
     world.moves();
-    world.tree();
+    world.manager();
     world.events();
     world.scrub();
     world.heap();
@@ -211,10 +233,11 @@ impl World<'_> {
         self.frames("a node is drained, at 10x", "bench.speed(10)", "null", true);
     }
 
-    fn tree(&self) {
+    fn manager(&self) {
         self.tab.find("tab", "Manager").click();
-        let act = "(i) => { const f = document.querySelector('.tree-frame'); f.scrollTop = i * 280; f.dispatchEvent(new Event('scroll')); }";
-        self.frames("the tree scrolls", "0", act, false);
+        self.tab.css(".manager [role=grid]");
+        self.frames("the Manager's roles scroll", "0", SCROLL_MANAGER, false);
+        self.frames("the Manager's roles are filtered", "0", &search_manager("'vm' + i % 100"), false);
         self.tab.find("tab", "Picture").click();
     }
 

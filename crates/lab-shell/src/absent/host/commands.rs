@@ -164,7 +164,7 @@ pub(super) const COMMANDS: &[Absent] = &[
         "A target server in the lab has no snapshots or settings. Use New-IscsiVirtualDisk and Resize-IscsiVirtualDisk.",
     ),
     (
-        &["*-MPIO*", "*-MSDSM*", "mpclaim", "mpclaim.exe"],
+        &["*-MPIO*", "*-MSDSM*"],
         "Enable-MSDSMAutomaticClaim lets MPIO claim iSCSI disks, and Set-MSDSMGlobalDefaultLoadBalancePolicy sets its policy.",
     ),
     (
@@ -182,7 +182,6 @@ pub(super) const COMMANDS: &[Absent] = &[
             "*-NetAdapterQos",
             "*-NetAdapterR*",
             "*-NetAdapterSriov*",
-            "*-NetAdapterStatistics",
             "*-NetAdapterV*",
             "*-NetOffload*",
         ],

@@ -65,10 +65,20 @@ fn invoke_fault(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
                 fault.name
             ));
         } else {
+            warn_if_harmless(run, fault);
             run.carry_out(&target, Command::Inject(fault))?;
         }
     }
     Ok(())
+}
+
+fn warn_if_harmless(run: &mut Invocation<'_>, fault: Fault) {
+    let (FaultTarget::Array(array), "PoolFull") = (fault.target, fault.name) else { return };
+    let world = run.world();
+    if !world.is_hidden_array(array) && !world.luns.values().any(|it| it.array == array && it.thin) {
+        let name = run.world().arrays[array].name.clone();
+        run.warn(format!("There is no thin LUN on {name}, so no write fails. New-LabLun -Thin creates one."));
+    }
 }
 
 /// A moment of a migration by its name; a blackout is another word for stop-and-copy.

@@ -3,7 +3,7 @@
 use lab_world::World;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum GuidKind {
+pub(crate) enum GuidKind {
     Cluster = 1,
     Resource = 32,
     Group = 2,
@@ -22,7 +22,7 @@ pub(super) enum GuidKind {
     FirewallRule = 54,
 }
 
-pub(super) fn guid_bits(seed: u64, kind: GuidKind, number: u32) -> u128 {
+pub(crate) fn guid_bits(seed: u64, kind: GuidKind, number: u32) -> u128 {
     let start = seed ^ (kind as u64) << 56 ^ u64::from(number) << 24;
     let (high, low) = (splitmix64(start), splitmix64(start.wrapping_add(1)));
     // Mark it as version 4, variant 1 (random), like the GUIDs of Windows.
@@ -32,11 +32,11 @@ pub(super) fn guid_bits(seed: u64, kind: GuidKind, number: u32) -> u128 {
 }
 
 /// The number from which a VM's GUID is derived. A replica has that of its primary (facts: replication H21).
-pub(super) fn vm_number(world: &World, vm: lab_units::VmId) -> u32 {
+pub(crate) fn vm_number(world: &World, vm: lab_units::VmId) -> u32 {
     world.vms.get(vm).map_or(vm, |it| it.identity).0
 }
 
-pub(super) fn guid(seed: u64, kind: GuidKind, number: u32) -> String {
+pub(crate) fn guid(seed: u64, kind: GuidKind, number: u32) -> String {
     let bits = guid_bits(seed, kind, number);
     let (high, low) = ((bits >> 64) as u64, bits as u64);
     format!(
@@ -50,13 +50,13 @@ pub(super) fn guid(seed: u64, kind: GuidKind, number: u32) -> String {
 }
 
 /// The GUID of an object of the cluster in focus. No other cluster has it, not even for the same network.
-pub(super) fn cluster_guid(world: &World, kind: GuidKind, number: u32) -> String {
+pub(crate) fn cluster_guid(world: &World, kind: GuidKind, number: u32) -> String {
     let serial = world.cluster().map_or(0, |cluster| cluster.serial);
     guid(world.seed ^ u64::from(serial) << 1, kind, number)
 }
 
 /// The GUID of a thing that has a name, but no number of its own.
-pub(super) fn named_guid(seed: u64, kind: GuidKind, number: u32, name: &str) -> String {
+pub(crate) fn named_guid(seed: u64, kind: GuidKind, number: u32, name: &str) -> String {
     guid(name.bytes().fold(seed, |hash, byte| splitmix64(hash ^ u64::from(byte))), kind, number)
         .to_ascii_uppercase()
 }

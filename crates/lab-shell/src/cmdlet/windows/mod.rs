@@ -3,7 +3,7 @@
 pub(crate) mod cluster;
 pub(super) mod common;
 pub(crate) mod edit;
-mod guid;
+pub(crate) mod guid;
 mod hardware;
 pub(crate) mod hyper_v;
 pub(crate) mod iscsi;

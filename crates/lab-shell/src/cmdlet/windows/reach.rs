@@ -25,7 +25,9 @@ pub(super) fn check_share(lab: &Lab, host: HostId) -> Result<(), ErrorRecord> {
 
 fn unreachable_error(world: &World, host: HostId, fact: String) -> ErrorRecord {
     let hint = format!("Enter-PSSession {} connects you to its local console.", world.host_name(host));
-    ErrorRecord::refusal(Category::InvalidOperation, "HostUnreachable", fact).hint(hint)
+    ErrorRecord::refusal(Category::InvalidOperation, "HostUnreachable", fact)
+        .on_windows(crate::windows_view::blind::no_answer(&world.host_name(host)))
+        .hint(hint)
 }
 
 pub(super) fn allow_console_access(run: &mut Invocation<'_>, fact: &str) {

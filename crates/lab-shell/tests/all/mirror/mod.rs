@@ -132,8 +132,8 @@ fn upgrade() -> BTreeSet<String> {
     let script = "New-LabRole A -Node N1
         (Get-ClusterGroup A).AntiAffinityClassNames = 'SQL', 'DC'
         Move-ClusterGroup 'Available Storage' N2
-        New-ClusterGroupSet First
-        New-ClusterFaultDomain North -Type Site
+        New-ClusterGroupSet -Name First
+        New-ClusterFaultDomain -Name North -Type Site
         foreach ($node in 'N1', 'N2') {
             Suspend-ClusterNode $node -Drain -Wait
             Update-LabHost $node -Era 2022

@@ -18,7 +18,8 @@ use crate::widget::toast::toasts;
 #[component]
 pub(crate) fn Overlays() -> Html {
     let ui = use_context::<Store<UiState>>().expect("the page provides the UI state");
-    let open = use_store((), |ui: &UiState, ()| ui.dialog.clone());
+    let open = use_store((), |ui: &UiState, ()| ui.dialog.clone().filter(|it| !ui.is_blind || it.is_blind()));
+    let is_blind = use_store((), |ui: &UiState, ()| ui.is_blind);
     let explained = open.as_ref().and_then(Dialog::explained_event);
     let open = open.filter(|_| explained.is_none());
     use_escape(&ui);
@@ -53,7 +54,7 @@ pub(crate) fn Overlays() -> Html {
             if explained.is_some() {
                 <WhyPanel holds_time={is_running} {onclose}><Fetched piece={Piece::Dialog} /></WhyPanel>
             }
-            <div hidden=true><Fetched piece={Piece::Listeners} /></div>
+            <div hidden=true>if !is_blind { <Fetched piece={Piece::Listeners} /> }</div>
             { toasts(&notices, &ondismiss, &onabout) }
         </>
     }

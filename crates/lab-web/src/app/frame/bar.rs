@@ -19,6 +19,8 @@ pub(crate) struct Bar {
     /// A bare lab has the controls of time here, and no links to other places.
     pub time: Option<Html>,
     pub is_presenting: bool,
+    /// A blind session has no use for the extra tools.
+    pub is_blind: bool,
     /// A tool that has a key was pressed.
     pub onkey: Callback<Shortcut>,
     pub onshare: Callback<()>,
@@ -34,7 +36,7 @@ pub(crate) struct Bar {
 impl Bar {
     pub(crate) fn html(&self) -> Html {
         html! {
-            <header class={classes!("bar", self.time.is_none().then_some("has-places"))}>
+            <header class={classes!("bar", self.time.is_none().then_some("has-places"), self.is_blind.then_some("is-blind"))}>
                 <a class="skip" href="#centre" onclick={on_skip_link()}>{ "Skip to the picture" }</a>
                 <div class="bar-start">
                     <button type="button" class="button plain home" onclick={self.onhome.reform(|_: MouseEvent| ())} title="To the front page">

@@ -38,6 +38,8 @@ pub(super) struct Frame {
     pub lesson: Option<Html>,
     /// Only a few panels are shown, so the bar leaves out what a newcomer does not need.
     pub is_simple: bool,
+    /// Only the Manager and the console are shown.
+    pub is_blind: bool,
     /// The layout for a projector.
     pub is_presenting: bool,
     pub folded: lab_units::map::Set<Part>,
@@ -120,11 +122,13 @@ impl Frame {
     /// A lesson offers only the parts that it has opened.
     fn phone_bar(&self) -> Html {
         let is_offered = |part: Part| {
-            !(self.is_simple && self.lesson.is_some() && self.folded.contains(&part)) || self.phone == part
+            !((self.is_blind || self.is_simple && self.lesson.is_some()) && self.folded.contains(&part))
+                || self.phone == part
         };
         let offered: Vec<_> = PHONE.into_iter().filter(|(part, ..)| is_offered(*part)).collect();
         let button = |&(part, name, shape): &(Part, &'static str, Icon)| {
             let tab = self.dock_tab.as_ref().filter(|_| part == Part::Dock);
+            let name = if self.is_blind && part == Part::Centre { "Manager" } else { name };
             let (name, shape) = tab.map_or((name, shape), |tab| (tab.title, tab.icon));
             let onclick = self.onphone.reform(move |_: MouseEvent| part);
             html! {

@@ -22,6 +22,7 @@ pub(crate) fn TimeControls(TimeProps { page }: &TimeProps) -> Html {
     let is_running = use_lab((), |lab, ()| lab.is_running);
     let speed_permille = use_lab((), |lab, ()| lab.speed_permille);
     let undo_refusal = use_lab((), |lab, ()| lab.undo_refusal());
+    let has_undo = use_lab((), |lab, ()| !lab.is_blind() || Shortcut::Undo.is_blind(lab.lesson.is_some()));
     let press = |shortcut| {
         let page = page.clone();
         Callback::from(move |()| page.run_shortcut(shortcut))
@@ -43,7 +44,7 @@ pub(crate) fn TimeControls(TimeProps { page }: &TimeProps) -> Html {
     });
     html! {
         <div class="bar-time" role="toolbar" aria-label="Time">
-            { undo.html() }
+            if has_undo { { undo.html() } }
             { run.html() }
             <select class="field" aria-label="Speed" {onchange}>
                 { for SPEEDS.iter().map(|it| option(&it.to_string(), &speed_text(*it), *it == speed_permille)) }

@@ -15,6 +15,7 @@ use super::view::is_selecting;
 use crate::platform::job::{self, Job, Progress, Slice};
 use crate::state::console::{ConsoleShell, LineKind, Question, Request, summary};
 use crate::state::lab::Lab;
+use crate::state::page::Page;
 use crate::state::seek::PausedLab;
 use crate::state::store::Store;
 use crate::state::ui::UiState;
@@ -35,6 +36,10 @@ pub(crate) struct Runner {
 }
 
 impl Runner {
+    pub(crate) fn new(page: &Page, load_shell: Load<Box<dyn ConsoleShell>>) -> Runner {
+        Runner { lab: page.lab.clone(), ui: page.ui.clone(), load_shell }
+    }
+
     /// Fetches the shell, unless it is already loaded or loading.
     pub(super) fn load_shell_once(&self) {
         if !self.lab.write(|lab| lab.console.claim_fetch()) {
@@ -55,7 +60,7 @@ impl Runner {
     }
 
     /// Runs a line once the shell is loaded and idle.
-    pub(super) fn run(&self, request: Request) {
+    pub(crate) fn run(&self, request: Request) {
         self.open_dock();
         self.lab.write(|lab| lab.console.queue(request));
         self.load_shell_once();

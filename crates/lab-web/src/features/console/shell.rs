@@ -78,6 +78,7 @@ impl ConsoleShell for ShellAdapter {
     }
 
     fn restore(&mut self, lab: &Lab) -> Vec<OutputBlock> {
+        self.shell.set_blind(lab.is_blind());
         self.kept.restore(&mut self.shell, lab).into_iter().collect()
     }
 

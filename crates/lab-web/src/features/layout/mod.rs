@@ -29,6 +29,14 @@ pub(crate) fn Arrange() -> Html {
         let ui = ui.clone();
         Callback::from(move |()| ui.write_and_save(UiState::reset_layout))
     };
+    if ui.read(|ui| ui.is_blind) {
+        return html! {
+            <div class="stack">
+                <p>{ "This session is blind: it shows only what Windows shows." }</p>
+                <Appearance />
+            </div>
+        };
+    }
     html! {
         <div class="stack">
             { more_tools() }
@@ -99,7 +107,7 @@ fn Appearance() -> Html {
             <label class="which">{ "Theme" }<select class="field" {onchange}>
                 { for Theme::ALL.iter().map(|it| option(it.name(), it.name(), *it == theme)) }
             </select></label>
-            <span class="folds wide-only" role="group" aria-label="Parts of the page">
+            <span class="folds wide-only" hidden={ui.read(|ui| ui.is_blind)} role="group" aria-label="Parts of the page">
                 { fold("Tree", Icon::Left, Part::Tree) }
                 { fold("Dock", Icon::Bottom, Part::Dock) }
                 { fold("Details", Icon::Right, Part::Side) }

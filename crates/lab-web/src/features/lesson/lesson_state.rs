@@ -366,6 +366,10 @@ impl LessonHandle for LessonState {
         self.attempt.borrow().panels()
     }
 
+    fn is_blind(&self) -> bool {
+        self.lesson().is_blind
+    }
+
     fn hidden_layers(&self) -> Vec<Layer> {
         let lesson = self.lesson();
         Layer::ALL.into_iter().filter(|layer| lesson.hidden_layers.contains(&layer.name())).collect()

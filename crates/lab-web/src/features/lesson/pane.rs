@@ -172,6 +172,9 @@ impl Draw<'_> {
     }
 
     fn layout_button(&self, is_simple: bool) -> Html {
+        if self.page.ui.read(|ui| ui.is_blind) {
+            return Html::default();
+        }
         let (ui, source) = (self.page.ui.clone(), self.source.clone());
         let onpress = Callback::from(move |()| {
             ui.write(|ui| if is_simple { ui.show_all() } else { ui.show_only(&source.panels()) })

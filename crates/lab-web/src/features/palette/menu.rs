@@ -1,8 +1,6 @@
 //! An object's context menu. It has the same actions in the same groups as the details panel.
 
 use lab_world::World;
-use wasm_bindgen::JsCast;
-use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
 
 use super::items::{Effect, MenuItem, class, label_html, run_item};
@@ -13,6 +11,7 @@ use crate::state::lab::{Lab, use_lab_cached};
 use crate::state::object::ObjectRef;
 use crate::state::wizards::request;
 use crate::widget::icon::{Icon, icon};
+use crate::widget::menu_keys::{focus_item, on_key};
 
 /// Items under a heading, or in a fold.
 #[derive(Clone, PartialEq)]
@@ -143,42 +142,5 @@ fn render_item(item: &MenuItem, is_first: bool) -> Html {
     html! {
         <button type="button" role="menuitem" class={class(item)} tabindex={tab_index(is_first)} autofocus={is_first} {onclick} {title}
             aria-disabled={item.refused.is_some().then_some("true")}>{ label_html(item) }</button>
-    }
-}
-
-fn on_key(event: &KeyboardEvent, menu: &NodeRef) {
-    match event.key().as_str() {
-        "ArrowDown" => focus_item(menu, |at, count| at.map_or(0, |at| (at + 1) % count)),
-        "ArrowUp" => focus_item(menu, |at, count| (at.unwrap_or(0) + count - 1) % count),
-        "Home" => focus_item(menu, |_, _| 0),
-        "End" => focus_item(menu, |_, count| count - 1),
-        "ArrowRight" => press_fold(event, "[aria-expanded=false]"),
-        "ArrowLeft" => press_fold(event, "[aria-expanded=true]"),
-        _ => return,
-    }
-    event.prevent_default();
-    event.stop_propagation();
-}
-
-/// Moves the focus to the item that `goal` chooses from the index of the focused one and the number of items.
-fn focus_item(menu: &NodeRef, goal: fn(Option<u32>, u32) -> u32) {
-    let items = menu.cast::<Element>().and_then(|menu| menu.query_selector_all("[role=menuitem]").ok());
-    let Some(items) = items.filter(|items| items.length() > 0) else { return };
-    let focused = gloo::utils::document().active_element().map(web_sys::Node::from);
-    let at = (0..items.length()).find(|at| items.get(*at) == focused);
-    if let Some(item) = items.get(goal(at, items.length())) {
-        // Focusing fails only for detached elements.
-        let _ = item.unchecked_into::<HtmlElement>().focus();
-    }
-}
-
-/// Opens or closes the fold that has the focus, if its button is in this state.
-fn press_fold(event: &KeyboardEvent, state: &str) {
-    let fold = event.target_dyn_into::<Element>().and_then(|item| item.closest(".menu-fold").ok()?);
-    if let Some(button) = fold.and_then(|fold| fold.query_selector(state).ok()?) {
-        let button: HtmlElement = button.unchecked_into();
-        // Focusing fails only for detached elements.
-        let _ = button.focus();
-        button.click();
     }
 }

@@ -166,6 +166,9 @@ fn fault_applies(world: &World, object: ObjectRef, fault: &str) -> bool {
             !world.is_carried(id) && members_on(world, id).next().is_none()
         }
         (fault::DIRTY_LOG_FULL, _) => has_spaces(),
+        (fault::WITNESS_ACCESS_DENIED, _) => {
+            world.about(object.cluster(world)).configured_witness() == Some(lab_cluster::Witness::FileShare)
+        }
         (STORAGE_CABLE_FAULT, _) => !has_spaces() || world.arrays.ids().any(|it| !world.is_hidden_array(it)),
         _ => true,
     }

@@ -29,6 +29,10 @@ pub trait LessonHandle {
     }
     /// The panels that it has opened.
     fn panels(&self) -> Vec<&'static str>;
+    /// Whether it shows only what Windows shows.
+    fn is_blind(&self) -> bool {
+        false
+    }
     /// The layers that its picture leaves out.
     fn hidden_layers(&self) -> Vec<Layer> {
         Vec::new()

@@ -4,7 +4,7 @@ pub(crate) mod events;
 pub(crate) mod ports;
 
 use lab_units::Bytes;
-pub(crate) use lab_view::mark::{member_mark, service_mark, vm_mark_of};
+pub(crate) use lab_view::mark::{member_mark, service_mark};
 use lab_world::World;
 
 use super::lab::Lab;

@@ -72,6 +72,13 @@ pub(super) fn check_online(world: &World, group: GroupId) -> Result<(), ErrorRec
     if !has_failed_address(world, group) {
         return Ok(());
     }
+    if world.has_duplicate_address(world.cluster_id()) {
+        let message =
+            "The address of the cluster could not be brought online: it is already in use (0x800713C1).";
+        return Err(ErrorRecord::refusal(Category::InvalidOperation, "GroupFailed", message)
+            .hint("Give the cluster a free address with Set-ClusterParameter, or take it from the other computer.")
+            .rule("facts: changes §3, 1049"));
+    }
     let message = "The address of the cluster could not be brought online: its network interface has failed.";
     Err(ErrorRecord::refusal(Category::InvalidOperation, "GroupFailed", message)
         .hint("Repair the network. Get-ClusterNetworkInterface shows which interfaces have failed.")

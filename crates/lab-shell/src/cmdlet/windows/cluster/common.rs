@@ -117,7 +117,7 @@ pub(super) fn host_of(world: &World, node: NodeId) -> Result<HostId, ErrorRecord
 }
 
 /// The name of a node; its number once it is evicted.
-pub(super) fn node_name(world: &World, node: NodeId) -> Name {
+pub(crate) fn node_name(world: &World, node: NodeId) -> Name {
     world.host_of(node).map_or_else(|| format!("{node}").into(), |host| world.host_name(host))
 }
 
@@ -126,7 +126,7 @@ pub(crate) fn node_state(world: &World, node: NodeId) -> NodeStatus {
     world.host_of(node).map_or(NodeStatus::Down, |host| lab_view::cluster::node_status(world, node, host))
 }
 
-pub(super) fn node_object(world: &World, database: &Database, node: NodeId) -> Object {
+pub(crate) fn node_object(world: &World, database: &Database, node: NodeId) -> Object {
     let name = node_name(world, node);
     let status = node_state(world, node);
     let drain = database.nodes.get(&node).map_or(Drain::NotInitiated, |entry| entry.drain);
@@ -188,17 +188,17 @@ fn drain_information(drain: Drain) -> &'static str {
 
 /// One row of `Get-ClusterGroup`.
 #[derive(Clone)]
-pub(super) struct GroupRow {
-    pub(super) name: Name,
-    pub(super) groups: Vec<GroupId>,
-    pub(super) owner: Option<NodeId>,
-    pub(super) state: &'static str,
-    pub(super) kind: &'static str,
+pub(crate) struct GroupRow {
+    pub(crate) name: Name,
+    pub(crate) groups: Vec<GroupId>,
+    pub(crate) owner: Option<NodeId>,
+    pub(crate) state: &'static str,
+    pub(crate) kind: &'static str,
 }
 
 /// The groups as Windows lists them: the core groups and the roles, by name. Groups of Cluster Shared Volumes
 /// are not listed, and all available disks appear as one group.
-pub(super) fn group_rows(world: &World, database: &Database) -> Vec<GroupRow> {
+pub(crate) fn group_rows(world: &World, database: &Database) -> Vec<GroupRow> {
     let mut rows: Vec<GroupRow> =
         database.groups.iter().filter_map(|(id, group)| group_row(world, *id, group)).collect();
     let available: Vec<(GroupId, &Group)> = database
@@ -249,7 +249,7 @@ fn has_failed_witness(world: &World) -> bool {
 }
 
 /// The types of the group and of the resource of a service.
-pub(super) fn service_types(world: &World, group: GroupId) -> (&'static str, &'static str) {
+pub(crate) fn service_types(world: &World, group: GroupId) -> (&'static str, &'static str) {
     match world.service_of(group).map(|(_, service)| service.spec.kind) {
         Some(ServiceKind::FileServer) => ("FileServer", "File Server"),
         Some(ServiceKind::ScaleOut) => ("ScaleoutFileServer", "Scale Out File Server"),
@@ -282,7 +282,7 @@ fn combined_state(groups: &[(GroupId, &Group)]) -> &'static str {
 }
 
 /// The row with that name. The group of a single disk, which no list shows, is found by the disk's name.
-pub(super) fn find_group_row(
+pub(crate) fn find_group_row(
     world: &World,
     database: &Database,
     given: &str,
@@ -318,7 +318,7 @@ pub(super) fn find_group_row(
     Ok(rows.swap_remove(at))
 }
 
-pub(super) fn group_object(world: &World, database: &Database, row: &GroupRow) -> Object {
+pub(crate) fn group_object(world: &World, database: &Database, row: &GroupRow) -> Object {
     let group = row.groups.first().and_then(|id| database.groups.get(id));
     let wanted = group.map_or(row.state == "Online", |group| group.wanted == Wanted::Online);
     let priority = group.map_or(DEFAULT_PRIORITY, |group| group.priority);
@@ -412,7 +412,7 @@ pub(super) fn is_settled(state: GroupState) -> bool {
 }
 
 /// The flags of StatusInformation (facts: roles §1).
-fn status_flags(world: &World, database: &Database, group: &Group) -> u32 {
+pub(crate) fn status_flags(world: &World, database: &Database, group: &Group) -> u32 {
     let waits = match group.waits {
         Some(Wait::Preempted) => 2,
         Some(Wait::Memory) => 8,

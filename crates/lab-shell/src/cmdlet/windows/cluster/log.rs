@@ -1,32 +1,23 @@
 //! The cluster log.
 
-use lab_cluster::StopReason;
 use lab_kernel::SimTime;
-use lab_script::{DateTime, TimeSpan};
-use lab_view::events::view;
-use lab_view::text::clock;
-use lab_world::Event;
+use lab_script::TimeSpan;
 use lab_world::admin::Key;
-use lab_world::event::Level;
-use lab_world::upkeep::UpkeepEvent;
 
 use super::common::{CLUSTER_INPUT, cluster_info, database};
 use super::report_file::{REPORTS, file_object};
 use super::stored_settings::write_text;
 use super::whole_cluster::cluster_object;
 use crate::calendar::date_time;
-use crate::cmdlet::event_log::{is_writer, power_watch};
 use crate::cmdlet::prelude::*;
 use crate::cmdlet::windows::reach::check_network;
-
-/// The event source of the cluster service.
-const SOURCE: &str = "FailoverClustering";
+use crate::windows_view::logs::{self, LogFile};
 
 pub(super) const GET: Cmdlet = Cmdlet {
     name: "Get-ClusterLog",
-    synopsis: "Creates a log file for each reachable node. The Content property lists its events.",
+    synopsis: "Creates a log file for each reachable node. The Content property has its lines.",
     notes: &[
-        "Each line begins as it does on Windows, but the log contains only events, in the lab's own words.",
+        "The log has the sections, components and line format of Windows, but far fewer lines. Its process and thread IDs are zero.",
     ],
     signature: &[
         Param::new("Node", Kind::List(&Names::Node.kind()), "The nodes. The default is all nodes.").at(0),
@@ -44,12 +35,12 @@ pub(super) const GET: Cmdlet = Cmdlet {
         Param::new("UseLocalTime", Kind::Switch, "Ignored, because the lab has a single clock.")
             .alias(&["lt"]),
         CLUSTER_INPUT,
-        Param::new("SkipClusterState", Kind::Switch, "Writes only events, as the lab always does.")
+        Param::new("SkipClusterState", Kind::Switch, "Omits the tables of objects, as the lab always does.")
             .alias(&["scs"]),
     ],
     examples: &[Example {
-        script: "Use-LabPreset cluster -Nodes 2 -Witness Disk -Era 2012R2 -Seed 1\nStop-LabHost N2 -TurnOff\nWait-Lab 1m\n(Get-ClusterLog N1 -TimeSpan 1).Content[0]",
-        output: "00:06:10.000  Warning N1 received no heartbeat from N2 on Heartbeat for 10 s.",
+        script: "Use-LabPreset cluster -Nodes 2 -Witness Disk -Era 2012R2 -Seed 1\nStop-LabHost N2 -TurnOff\nWait-Lab 1m\n(Get-ClusterLog N1 -TimeSpan 1).Content -match 'New View'",
+        output: "00000000.00000000::2026/01/05-00:06:14.205 INFO  [CORE] Node 1: New View is <ViewChanged joiners=() downers=(2) newView=201(1) oldView=101(1 2) joiner=false form=false/> (Start Dispatch)",
     }],
     run: Run::Needs(&[Need::NoConnection], &Run::Now(get_log)),
     ..WINDOWS_CMDLET
@@ -75,18 +66,20 @@ fn get_log(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
             None => format!(r"\\{name}\admin$\Cluster\Reports\Cluster.log"),
         };
         let span = minutes.map(|minutes| SimDuration::from_secs(60) * minutes);
-        let (lines, text) = log(run.session(), host, span);
+        let text = log(run.session(), host, span);
         run.meter().text(text.len())?;
         // All machines share the console's drive, so its default folder holds the log of the entered one.
         if destination.is_some() || run.entered() == Some(host) {
             run.write_file(&path, &text, destination.is_some())?;
             run.gap(
-                "The lab's cluster log holds only events, in its own words.",
-                "A search for Windows' own log text, such as [RCM], finds nothing. Windows may also include the domain in the file name.",
+                "The lab's cluster log has far fewer lines than the one on Windows.",
+                "A search for a line that the lab does not write finds nothing. Windows may also include the domain in the file name.",
             );
         }
         let file = file_object(run, "ClusterLogFile", &path, &text);
-        run.emit(file.with("Node", name.as_str()).with("Content", lines));
+        run.emit(
+            file.with("Node", name.as_str()).with("Content", Vec::from_iter(text.lines().map(str::to_owned))),
+        );
     }
     Ok(())
 }
@@ -97,49 +90,28 @@ fn find_hosts(run: &Invocation<'_>) -> Result<Vec<HostId>, ErrorRecord> {
     find::hosts(run.world(), &named)
 }
 
-/// The events of a host's cluster service, oldest first: as lines for `Content`, and as the text of the file.
-fn log(session: &Session, host: HostId, span: Option<SimDuration>) -> (Vec<String>, String) {
-    let world = session.world();
+fn log(session: &Session, host: HostId, span: Option<SimDuration>) -> String {
     let since = span.map_or(SimTime::ZERO, |span| {
         SimTime::from_nanos(session.now().as_nanos().saturating_sub(span.as_nanos()))
     });
-    let name = world.host_name(host);
-    let mut is_off_after = power_watch(session, host);
-    let records = session.log().iter().filter(|it| !is_off_after(&it.event, it.time) && it.time >= since);
-    let own = records.filter_map(|record| {
-        let mut view = view(world, record);
-        // The usual sentence also covers a loss of power, so the import could conclude nothing from it.
-        if record.event == (Event::ServiceStopped { host, reason: StopReason::Killed }) {
-            view.sentence = format!("The cluster service on {name} crashed.");
-        }
-        // What the node's event logs hold is here too, and so is the end of a name's failure.
-        let is_shared = view.number.is_some() || matches!(record.event, Event::Upkeep(UpkeepEvent::Name(..)));
-        let is_own = name.is(view.who.as_str()) || is_shared && is_writer(world, host, &record.event);
-        (is_own && view.source == SOURCE).then_some(view)
-    });
-    let (mut lines, mut text) = (Vec::new(), String::new());
-    for view in own {
-        let number = view.number.map_or_else(String::new, |number| format!(" [{number}]"));
-        let level = crate::cmdlet::lab::level_word(view.level);
-        lines.push(format!("{}  {level}{number} {}", clock(view.time), view.sentence));
-        text +=
-            &format!("{} [System]{number} {}\n", line_start(date_time(view.time), view.level), view.sentence);
+    let mut events = logs::entries(session, &[host]);
+    events.retain(|it| it.time >= since);
+    // The lab has no processes or threads. The import knows its logs by these zeros.
+    LogFile {
+        host,
+        events: &events,
+        lines: &logs::lines(session, host, since),
+        thread: (0, 0),
+        stamp: &stamp,
     }
-    (lines, text)
+    .text(session.world())
 }
 
-/// Windows begins a line with process, thread, time and level. The lab has no processes or threads, so those are zero.
-fn line_start(time: DateTime, level: Level) -> String {
+fn stamp(time: SimTime) -> String {
+    let time = date_time(time);
     let [year, month, day, hour, minute, second] = time.parts();
     let millis = time.0 % TimeSpan::SECOND * 1000 / TimeSpan::SECOND;
-    let level = match level {
-        Level::Information => "INFO",
-        Level::Warning => "WARN",
-        Level::Error | Level::Critical => "ERR",
-    };
-    format!(
-        "00000000.00000000::{year}/{month:02}/{day:02}-{hour:02}:{minute:02}:{second:02}.{millis:03} {level:5}"
-    )
+    format!("{year}/{month:02}/{day:02}-{hour:02}:{minute:02}:{second:02}.{millis:03}")
 }
 
 pub(super) const SET: Cmdlet = Cmdlet {

@@ -3,12 +3,12 @@
 pub(super) mod address;
 pub(crate) mod assignment;
 mod cluster_exe;
-pub(super) mod common;
+pub(crate) mod common;
 mod directory;
-mod disks;
+pub(crate) mod disks;
 mod log;
 pub(crate) mod network;
-mod network_lists;
+pub(crate) mod network_lists;
 mod new_cluster;
 mod nodes;
 mod object_ref;
@@ -16,7 +16,7 @@ mod quorum;
 mod removal;
 pub(super) mod report_file;
 pub(crate) mod resources;
-pub(super) mod roles;
+pub(crate) mod roles;
 mod stored_settings;
 pub(crate) mod updating;
 mod validation;
@@ -25,7 +25,7 @@ pub(super) mod wmi;
 
 use crate::cmdlet::Cmdlet;
 pub use address::is_address_taken;
-pub(in crate::cmdlet) use address::{check_unclaimed, has_failed_address, network_holding, usable_addresses};
+pub(crate) use address::{check_unclaimed, has_failed_address, network_holding, usable_addresses};
 pub(crate) use common::CLUSTER;
 pub(super) use common::nt_version;
 pub(in crate::cmdlet) use common::{NO_MEMORY, lacks_memory};
@@ -56,6 +56,7 @@ pub(in crate::cmdlet) const CLUSTER_AWARE_UPDATING: &[&Cmdlet] = &[
 ];
 
 pub(in crate::cmdlet) const FAILOVER_CLUSTERS: &[&Cmdlet] = &[
+    &directory::UPDATE_NAME,
     &disks::cluster_disk::ADD_DISK,
     &roles::broker::ADD_DEPENDENCY,
     &roles::broker::ADD_RESOURCE,

@@ -6,6 +6,7 @@ use lab_units::{NodeSet, WindowsVersion};
 use lab_world::ClusterNetwork;
 use lab_world::admin::Key;
 use lab_world::state::NetworkRole;
+use lab_world::state::Power;
 
 use crate::cmdlet::prelude::*;
 use crate::cmdlet::target_cluster::focused_world;
@@ -28,7 +29,7 @@ pub(super) fn networks(world: &World) -> Vec<(NetworkId, NetworkRole)> {
 }
 
 /// The networks of the cluster with their names.
-pub(super) fn named_networks(world: &World) -> Vec<(Name, ClusterNetwork)> {
+pub(crate) fn named_networks(world: &World) -> Vec<(Name, ClusterNetwork)> {
     world.networks_by_subnet().into_iter().map(|network| (name_of(world, &network), network)).collect()
 }
 
@@ -69,7 +70,11 @@ fn interface_of(
         InterfaceState::Failed
     } else if network.switches.len() > 1 || networks(world).contains(&(switch, NetworkRole::None)) {
         // The leader judges one switch at a time, and only those with heartbeats. So use the wiring.
-        let is_wired = |from, to| network.switches.iter().any(|switch| has_path(world, from, to, *switch));
+        // A member that has lost its power is not missed until its heartbeats are.
+        let is_off = |node| world.host_of(node).is_some_and(|it| world.hosts[it].power == Power::Off);
+        let is_wired = |from, to| {
+            is_off(from) || is_off(to) || network.switches.iter().any(|it| has_path(world, from, to, *it))
+        };
         interface_state(node, on.and(members), NodeSet::EMPTY, is_wired)
     } else {
         database.interface(switch, node)
@@ -112,7 +117,7 @@ pub(crate) fn network_name(world: &World, id: NetworkId) -> Name {
 }
 
 /// A network by its name in the cluster, else by that of a switch, which an object from before a renaming has.
-pub(super) fn find_cluster_network(world: &World, given: &str) -> Result<ClusterNetwork, ErrorRecord> {
+pub(crate) fn find_cluster_network(world: &World, given: &str) -> Result<ClusterNetwork, ErrorRecord> {
     let mut all = named_networks(world);
     let of_switch =
         |network: &ClusterNetwork| network.switches.iter().any(|id| world.networks[*id].name.is(given));

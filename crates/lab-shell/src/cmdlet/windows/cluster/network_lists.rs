@@ -54,7 +54,7 @@ fn get_network(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
 
 /// A network as the console shows it. Windows shows address and mask separately; Subnet exists only in the
 /// lab.
-pub(super) fn network_object(world: &World, database: &Database, network: &ClusterNetwork) -> Object {
+pub(crate) fn network_object(world: &World, database: &Database, network: &ClusterNetwork) -> Object {
     let (id, subnet) = (network.switch, network.subnet);
     let role = networks(world).into_iter().find(|(known, _)| *known == id).map(|(_, role)| role);
     let (name, address) = (name_of(world, network), subnet.address.to_string());
@@ -115,7 +115,7 @@ fn get_network_interface(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     emit_named(run, "Name", "network interface", objects)
 }
 
-pub(super) fn interface_objects(
+pub(crate) fn interface_objects(
     world: &World,
     database: &Database,
     only_nodes: &[NodeId],

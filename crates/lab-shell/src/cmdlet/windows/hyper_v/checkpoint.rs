@@ -3,6 +3,7 @@
 use lab_cluster::settings::table::CHECKPOINT_TYPE;
 use lab_world::Event;
 use lab_world::command::VmAction;
+use lab_world::fault::{BACKUP, Fault, FaultTarget};
 use lab_world::upkeep::edit::Owner;
 use lab_world::upkeep::{UpkeepEvent, VmChange};
 
@@ -147,13 +148,16 @@ pub(super) fn objects(session: &Session, vm: VmId) -> Vec<Object> {
     let path = super::disks::vm_folder::VmFolders::of(session).path(vm);
     let object = |(at, (name, _)): (usize, &(Name, _))| {
         let taken = Event::Upkeep(UpkeepEvent::Vm(vm, VmChange::Checkpoint(name.clone())));
+        let backup = Fault { name: BACKUP, target: FaultTarget::Vm(vm) };
+        let is_of_backup = name.is("Backup") && world.faults.contains(&backup);
+        let taken = if is_of_backup { Event::FaultInjected(backup) } else { taken };
         let time = session.log().iter().rev().find(|record| record.event == taken).map(|record| record.time);
         let parent = at.checked_sub(1).map(|before| files.checkpoints[before].0.as_str());
         vm_part_object(world, vm, "VMSnapshot")
             .with("Name", name.as_str())
             .with("FileSize", files.checkpoints.get(at + 1).map_or(files.open, |(_, size)| *size).0)
             .with("Id", id(world, vm, name.as_str()))
-            .with("SnapshotType", "Standard")
+            .with("SnapshotType", if is_of_backup { "Recovery" } else { "Standard" })
             .with("IsAutomaticCheckpoint", false)
             .with("CreationTime", time.map(crate::calendar::date))
             .with("ParentSnapshotName", parent)

@@ -51,9 +51,9 @@ pub(super) const SNAPSHOT: Cmdlet = Cmdlet {
     synopsis: "Exports a checkpoint as a separate VM, with the original VM's current settings and the disks of the first checkpoint.",
     notes: &[],
     signature: &[
-        OF_VM,
-        Param::new("Name", Kind::List(&Kind::Text), "The checkpoint.").at(1),
-        Param::new("Path", Kind::Text, "The destination folder. The VM is exported to a subfolder.").at(2),
+        OF_VM.named(),
+        Param::new("Name", Kind::List(&Kind::Text), "The checkpoint.").at(0),
+        Param::new("Path", Kind::Text, "The destination folder. The VM is exported to a subfolder.").at(1),
         VM_OBJECT.alias(&["VMSnapshot", "VMCheckpoint"]),
         PASSTHRU,
         VM_HOST,

@@ -211,7 +211,10 @@ fn compare(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
         let closed = (!world.hosts[to].migration_port).then_some(lab_cluster::VmFailure::PortBlocked);
         let found = world.obstacle_to_move(vm, to).or(closed).map(|failure| {
             let message = format!("{} cannot move: {}", world.vms[vm].name, failure_sentence(failure));
-            Object::new("VMCompatibilityError").with("Message", message).with("Source", machine.clone())
+            Object::new("VMCompatibilityError")
+                .with("Message", message)
+                .with("MessageId", crate::windows_view::status::incompatibility_id(failure))
+                .with("Source", machine.clone())
         });
         drop(world);
         run.emit(

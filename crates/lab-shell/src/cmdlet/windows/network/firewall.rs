@@ -1,6 +1,7 @@
 //! The rules of Windows Firewall. The lab lets traffic pass, so it stores the rules that allow it, and reports a rule that
-//! would block it as a gap. Only a receiver of Hyper-V Replica needs a rule.
+//! would block it as a gap. Only a receiver of Hyper-V Replica and a node of a cluster need a rule.
 
+use lab_world::fault::{CLUSTER_PORT_BLOCKED, Fault, FaultTarget};
 use lab_world::sites::LISTENER_RULE;
 pub(crate) use lab_world::sites::{FIREWALL_RULE as RULE, FIREWALL_RULE_ENABLED as RULE_ENABLED};
 use lab_world::upkeep::edit::Owner;
@@ -29,6 +30,12 @@ const REPLICA: [[&str; 4]; 2] = [
         "Any",
     ],
 ];
+const CLUSTERS: &str = "Failover Clusters";
+/// The rules for port 3343. The lab switches them on and off together (facts: changes §1).
+const CLUSTER_RULES: [[&str; 4]; 2] = [
+    ["FailoverClustering-NetFt-UDP-In", "Failover Clusters (UDP-In)", CLUSTERS, "Any"],
+    ["FailoverClustering-ClusSvc-TCP-In", "Failover Clusters (TCP-In)", CLUSTERS, "ClusSvc"],
+];
 const FEW_RULES: &str = "The lab models only a few of the built-in Windows firewall rules.";
 const OPEN_PORTS: &str =
     "Set-LabHost opens and closes the ports for live migration and remote administration.";
@@ -43,7 +50,7 @@ const SELECTING: &[Param] = &[
 
 pub(super) const NEW: Cmdlet = Cmdlet {
     name: "New-NetFirewallRule",
-    synopsis: "Stores a firewall rule that allows traffic. In the lab, only Hyper-V Replica needs one.",
+    synopsis: "Stores a firewall rule that allows traffic. In the lab, only Hyper-V Replica needs a new one.",
     signature: &[
         Param::new("DisplayName", Kind::Text, "The display name.").required(),
         Param::new("Name", Kind::Text, "The name. The default is a GUID."),
@@ -71,7 +78,7 @@ pub(super) const NEW: Cmdlet = Cmdlet {
 
 pub(super) const GET: Cmdlet = Cmdlet {
     name: "Get-NetFirewallRule",
-    synopsis: "Lists the stored firewall rules, and the built-in rules for iSCSI, Remote Desktop, file sharing and Hyper-V Replica.",
+    synopsis: "Lists the stored firewall rules, and the built-in rules for iSCSI, Remote Desktop, file sharing, failover clusters and Hyper-V Replica.",
     signature: SELECTING,
     input: Input::Each,
     examples: &[Example {
@@ -98,7 +105,7 @@ pub(super) const ENABLE: Cmdlet = Cmdlet {
 
 pub(super) const DISABLE: Cmdlet = Cmdlet {
     name: "Disable-NetFirewallRule",
-    synopsis: "Disables firewall rules. In the lab, this blocks only Hyper-V Replica.",
+    synopsis: "Disables firewall rules. In the lab, this blocks only Hyper-V Replica and the cluster's port 3343.",
     signature: SELECTING,
     input: Input::Each,
     changes: true,
@@ -138,7 +145,8 @@ pub(super) const SERVICE_FILTER: Cmdlet = Cmdlet {
 
 fn rules(world: &World, host: HostId) -> Vec<Value> {
     let rule = |[name, shown, group, service]: [&str; 4], is_outbound: bool| {
-        let at_first = if group.is_empty() || group == SHARING { "True" } else { "False" };
+        let is_open = group == CLUSTERS && !world.blocks_cluster_port(host);
+        let at_first = if group.is_empty() || group == SHARING || is_open { "True" } else { "False" };
         let object = Object::new("NetFirewallRule")
             .with("Name", name)
             .with("DisplayName", shown)
@@ -155,7 +163,14 @@ fn rules(world: &World, host: HostId) -> Vec<Value> {
         rule([value.splitn(4, ' ').nth(3).unwrap_or(shown), shown, "", "Any"], value.starts_with("Out"))
     });
     let replica = REPLICA.into_iter().filter(|_| world.hosts[host].features.contains(&Feature::HyperV));
-    BUILT_IN.into_iter().chain(replica).map(|row| rule(row, row[0].contains("-Out-"))).chain(stored).collect()
+    let cluster = CLUSTER_RULES.into_iter().filter(|_| world.cluster_of(host).is_some());
+    BUILT_IN
+        .into_iter()
+        .chain(replica)
+        .chain(cluster)
+        .map(|row| rule(row, row[0].contains("-Out-")))
+        .chain(stored)
+        .collect()
 }
 
 /// The rules that match the parameters which name them.
@@ -249,6 +264,10 @@ fn change_rules(run: &mut Invocation<'_>, key: &str, value: &str) -> Result<(), 
     }
     on_each_host(run, "CimSession", |run, host| {
         for rule in selected_rules(run, host)? {
+            if key == RULE_ENABLED && rule.member("DisplayGroup").to_string() == CLUSTERS {
+                set_cluster_port(run, host, value == "True")?;
+                continue;
+            }
             let is_modelled = key == RULE_ENABLED && rule.member("DisplayName").to_string() == LISTENER_RULE;
             if value != "True" && !is_modelled && !rule.member("DisplayGroup").is_null() {
                 run.gap("The lab keeps the built-in firewall rules, and allows their traffic.", OPEN_PORTS);
@@ -261,4 +280,12 @@ fn change_rules(run: &mut Invocation<'_>, key: &str, value: &str) -> Result<(), 
         }
         Ok(())
     })
+}
+
+fn set_cluster_port(run: &mut Invocation<'_>, host: HostId, is_open: bool) -> Result<(), ErrorRecord> {
+    if run.world().blocks_cluster_port(host) != is_open {
+        return Ok(());
+    }
+    let fault = Fault { name: CLUSTER_PORT_BLOCKED, target: FaultTarget::Host(host) };
+    run.carry_out(CLUSTERS, if is_open { Command::Clear(fault) } else { Command::Inject(fault) }).map(drop)
 }

@@ -4,6 +4,7 @@ pub(crate) mod adapter;
 pub(super) mod adapter_feature;
 pub(crate) mod adapter_gaps;
 mod adapter_property;
+mod adapter_statistics;
 mod binding;
 mod dcb;
 pub(crate) mod firewall;
@@ -35,6 +36,7 @@ pub(crate) const NET_ADAPTER: &[&Cmdlet] = &[
     &adapter_property::GET,
     &adapter_property::SET,
     &adapter_property::SET_ADAPTER,
+    &adapter_statistics::GET,
     &binding::SET_BINDING,
     &binding::DISABLE,
     &binding::ENABLE,

@@ -4,6 +4,7 @@ mod limit;
 mod multichannel;
 pub(crate) mod share;
 pub(crate) mod share_access;
+pub(crate) mod witness_access;
 
 use crate::cmdlet::Cmdlet;
 

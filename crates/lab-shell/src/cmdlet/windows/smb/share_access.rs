@@ -3,6 +3,7 @@
 use lab_world::admin::{Admin, Key};
 
 use super::share::{Keeper, NAMES, SCOPE, Share, selected};
+use super::witness_access;
 use crate::cmdlet::prelude::*;
 use crate::cmdlet::windows::edit::invalid_argument;
 
@@ -22,20 +23,20 @@ const SHARE_NAME: Param = Param::new("ShareName", Kind::Text, "The share.").at(0
 
 pub(super) const GET: Cmdlet = Cmdlet {
     name: "Get-SmbShareAccess",
-    synopsis: "Lists the permissions of a scale-out share.",
+    synopsis: "Lists the permissions of a scale-out share or a witness share.",
     signature: &[NAMES.required(), SCOPE.list_in_windows(), CIM],
     input: Input::Each,
     examples: &[Example {
         script: "Use-LabPreset s2d\nEnter-PSSession N1\nAdd-ClusterScaleOutFileServerRole SOFS | Out-Null\nNew-SmbShare Data C:\\ClusterStorage\\Volume1 | Out-Null\n(Get-SmbShareAccess Data).AccountName",
         output: "Everyone",
     }],
-    run: Run::Now(|run| on_each_host(run, "CimSession", |run, host| apply(run, host, None))),
+    run: Run::Now(|run| apply_everywhere(run, None)),
     ..WINDOWS_CMDLET
 };
 
 pub(super) const GRANT: Cmdlet = Cmdlet {
     name: "Grant-SmbShareAccess",
-    synopsis: "Grants accounts access to a scale-out share. Stored only: the simulation ignores it.",
+    synopsis: "Grants accounts access to a scale-out share or a witness share. Only the cluster's right on its witness has an effect.",
     signature: &[NAMES.required(), SCOPE.list_in_windows(), ACCOUNTS, RIGHT, FORCE, CIM],
     input: Input::Each,
     changes: true,
@@ -44,13 +45,13 @@ pub(super) const GRANT: Cmdlet = Cmdlet {
         script: "Use-LabPreset s2d\nEnter-PSSession N1\nAdd-ClusterScaleOutFileServerRole SOFS | Out-Null\nNew-SmbShare Data C:\\ClusterStorage\\Volume1 | Out-Null\n(Grant-SmbShareAccess Data -AccountName Admins -AccessRight Full -Force).AccessRight",
         output: "Read\nFull",
     }],
-    run: Run::Now(|run| on_each_host(run, "CimSession", grant)),
+    run: Run::Now(|run| apply_everywhere(run, Some(&run.word(RIGHT.name)))),
     ..WINDOWS_CMDLET
 };
 
 pub(super) const REVOKE: Cmdlet = Cmdlet {
     name: "Revoke-SmbShareAccess",
-    synopsis: "Revokes accounts' access to a scale-out share. Stored only: the simulation ignores it.",
+    synopsis: "Revokes accounts' access to a scale-out share or a witness share. Only the cluster's right on its witness has an effect.",
     signature: &[NAMES.required(), SCOPE.list_in_windows(), ACCOUNTS, FORCE, CIM],
     input: Input::Each,
     changes: true,
@@ -59,7 +60,7 @@ pub(super) const REVOKE: Cmdlet = Cmdlet {
         script: "Use-LabPreset s2d\nEnter-PSSession N1\nAdd-ClusterScaleOutFileServerRole SOFS | Out-Null\nNew-SmbShare Data C:\\ClusterStorage\\Volume1 | Out-Null\n@(Revoke-SmbShareAccess Data -AccountName Everyone -Force).Count",
         output: "0",
     }],
-    run: Run::Now(|run| on_each_host(run, "CimSession", |run, host| apply(run, host, Some(REVOKED)))),
+    run: Run::Now(|run| apply_everywhere(run, Some(REVOKED))),
     ..WINDOWS_CMDLET
 };
 
@@ -117,8 +118,11 @@ fn check_share(run: &mut Invocation<'_>, host: HostId) -> Result<(), ErrorRecord
     selected(run, host, SHARE_NAME.name).map(drop)
 }
 
-fn grant(run: &mut Invocation<'_>, host: HostId) -> Result<(), ErrorRecord> {
-    apply(run, host, Some(&run.word(RIGHT.name)))
+fn apply_everywhere(run: &mut Invocation<'_>, right: Option<&str>) -> Result<(), ErrorRecord> {
+    match witness_access::named_cluster(run) {
+        Some(cluster) => witness_access::apply(run, cluster, right),
+        None => on_each_host(run, "CimSession", |run, host| apply(run, host, right)),
+    }
 }
 
 /// Gives the accounts a right, if there is one, and lists the permissions.
@@ -149,13 +153,15 @@ fn permissions(world: &World, host: HostId, share: &Share, key: Key) -> Vec<Obje
     let stored = world
         .all_written(key)
         .filter_map(|it| Some((it.key.as_str().strip_prefix(ACCESS)?, it.value.as_str())));
-    let object = |(account, right): (&str, &str)| {
-        Object::new("SmbShareAccess")
-            .with("Name", share.name.as_str())
-            .with("ScopeName", share.scope(world, host))
-            .with("AccountName", account)
-            .with("AccessControlType", "Allow")
-            .with("AccessRight", right)
-    };
+    let object = |(account, right)| permission(share.name.as_str(), share.scope(world, host), account, right);
     default.into_iter().chain(stored).filter(|it| it.1 != REVOKED).map(object).collect()
+}
+
+pub(super) fn permission(share: &str, scope: &str, account: &str, right: &str) -> Object {
+    Object::new("SmbShareAccess")
+        .with("Name", share)
+        .with("ScopeName", scope)
+        .with("AccountName", account)
+        .with("AccessControlType", "Allow")
+        .with("AccessRight", right)
 }

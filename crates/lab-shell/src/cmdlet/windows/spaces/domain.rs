@@ -25,7 +25,7 @@ pub(super) const GET: Cmdlet = Cmdlet {
     name: "Get-StorageFaultDomain",
     synopsis: "Lists the racks, nodes and drives over which copies are spread.",
     signature: &[
-        NAME.lab_only(&["FriendlyName"], "Filter with Where-Object."),
+        NAME.named().lab_only(&["FriendlyName"], "Filter with Where-Object."),
         Param::new(
             "Type",
             Kind::Choice(&["PhysicalDisk", "StorageScaleUnit", "StorageRack"]),
@@ -59,10 +59,10 @@ pub(super) const GET_SCALE_UNIT: Cmdlet = Cmdlet {
 pub(super) const GET_NODE: Cmdlet = Cmdlet {
     name: "Get-StorageNode",
     synopsis: "Lists the nodes that see the storage, or finds the node of a drive.",
-    signature: &[NAME.lab_only(&["FriendlyName"], "Use -Name."), OWNER, CONNECTED, SESSION],
+    signature: &[NAME.named().lab_only(&["FriendlyName"], "Use -Name."), OWNER, CONNECTED, SESSION],
     input: Input::Each,
     examples: &[Example {
-        script: "Use-LabPreset s2d\n(Get-StorageNode N1* | Get-PhysicalDisk -PhysicallyConnected)[0].SerialNumber",
+        script: "Use-LabPreset s2d\n(Get-StorageNode -Name N1* | Get-PhysicalDisk -PhysicallyConnected)[0].SerialNumber",
         output: "WP0001",
     }],
     run: Run::Now(|run| list(run, &NODES)),
@@ -72,7 +72,7 @@ pub(super) const GET_NODE: Cmdlet = Cmdlet {
 pub(super) const BEGIN_MAINTENANCE: Cmdlet = Cmdlet {
     name: "Enable-StorageMaintenanceMode",
     synopsis: "Stops all reads and writes on the drives of a node. The command is refused unless every volume is healthy.",
-    signature: &[UNITS, SESSION.single_in_windows()],
+    signature: &[UNITS.named(), SESSION.single_in_windows()],
     input: Input::Each,
     changes: true,
     confirms: Confirms::Never,
@@ -87,7 +87,7 @@ pub(super) const BEGIN_MAINTENANCE: Cmdlet = Cmdlet {
 pub(super) const END_MAINTENANCE: Cmdlet = Cmdlet {
     name: "Disable-StorageMaintenanceMode",
     synopsis: "Returns a node's drives to service. They then catch up on the writes that they missed.",
-    signature: &[UNITS, SESSION.single_in_windows()],
+    signature: &[UNITS.named(), SESSION.single_in_windows()],
     input: Input::Each,
     changes: true,
     confirms: Confirms::Never,

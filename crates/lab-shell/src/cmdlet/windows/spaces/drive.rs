@@ -92,11 +92,11 @@ pub(super) const SET: Cmdlet = Cmdlet {
 pub(super) const ADD: Cmdlet = Cmdlet {
     name: "Add-PhysicalDisk",
     synopsis: "Adds drives to the pool. By default, the pool claims new drives automatically after a minute.",
-    signature: &[POOL_NAME.at(0), POOL, DISKS, SESSION],
+    signature: &[POOL_NAME, POOL, DISKS, SESSION],
     input: Input::Each,
     changes: true,
     examples: &[Example {
-        script: "Use-LabPreset s2d\nAdd-LabDrive N1 -Media SSD -Size 2TB\nAdd-PhysicalDisk S2D* -PhysicalDisks (Get-PhysicalDisk -CanPool $true)\n@(Get-PhysicalDisk -CanPool $true).Count",
+        script: "Use-LabPreset s2d\nAdd-LabDrive N1 -Media SSD -Size 2TB\nAdd-PhysicalDisk -StoragePoolFriendlyName S2D* -PhysicalDisks (Get-PhysicalDisk -CanPool $true)\n@(Get-PhysicalDisk -CanPool $true).Count",
         output: "0",
     }],
     run: Run::Now(add_drives),
@@ -106,11 +106,11 @@ pub(super) const ADD: Cmdlet = Cmdlet {
 pub(super) const REMOVE: Cmdlet = Cmdlet {
     name: "Remove-PhysicalDisk",
     synopsis: "Removes drives from the pool once they hold no data.",
-    signature: &[POOL_NAME.at(0), POOL, DISKS, SESSION],
+    signature: &[POOL_NAME, POOL, DISKS, SESSION],
     input: Input::Each,
     changes: true,
     examples: &[Example {
-        script: "Use-LabPreset s2d\n$drive = Get-PhysicalDisk -SerialNumber WP0001\n$drive | Set-PhysicalDisk -Usage Retired\nAdd-LabDrive N1 -Media SSD -Size 2TB\nWait-Lab 4h\nRemove-PhysicalDisk S2D* -PhysicalDisks $drive\n(Get-PhysicalDisk -CanPool $true).SerialNumber",
+        script: "Use-LabPreset s2d\n$drive = Get-PhysicalDisk -SerialNumber WP0001\n$drive | Set-PhysicalDisk -Usage Retired\nAdd-LabDrive N1 -Media SSD -Size 2TB\nWait-Lab 4h\nRemove-PhysicalDisk -StoragePoolFriendlyName S2D* -PhysicalDisks $drive\n(Get-PhysicalDisk -CanPool $true).SerialNumber",
         output: "WP0001",
     }],
     run: Run::Now(remove_drives),

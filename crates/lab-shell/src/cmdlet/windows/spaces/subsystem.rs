@@ -64,7 +64,7 @@ pub(super) const GET_SETTING: Cmdlet = Cmdlet {
     name: "Get-StorageHealthSetting",
     synopsis: "Shows the two Health Service settings that the lab models: automatic pooling, and the write cache while a node is down.",
     signature: &[
-        Param::new("Name", TEXTS, "Only these names. Wildcards are allowed.").at(0).single_in_windows(),
+        Param::new("Name", TEXTS, "Only these names. Wildcards are allowed.").single_in_windows(),
         INPUT,
         SUBSYSTEM_NAME,
         SESSION.single_in_windows(),
@@ -82,8 +82,8 @@ pub(super) const SET_SETTING: Cmdlet = Cmdlet {
     name: "Set-StorageHealthSetting",
     synopsis: "Changes a setting of the Health Service.",
     signature: &[
-        Param::new("Name", Kind::Text, "The setting. Get-StorageHealthSetting lists them.").at(0).required(),
-        Param::new("Value", Kind::Text, "True or False.").at(1).required(),
+        Param::new("Name", Kind::Text, "The setting. Get-StorageHealthSetting lists them.").required(),
+        Param::new("Value", Kind::Text, "True or False.").required(),
         INPUT,
         SUBSYSTEM_NAME,
         SESSION.single_in_windows(),
@@ -92,7 +92,7 @@ pub(super) const SET_SETTING: Cmdlet = Cmdlet {
     changes: true,
     confirms: Confirms::Never,
     examples: &[Example {
-        script: "Use-LabPreset s2d\nGet-StorageSubSystem Cluster* | Set-StorageHealthSetting -Name 'System.Storage.PhysicalDisk.AutoPool.Enabled' -Value False\n(Get-StorageHealthSetting '*AutoPool*').Value",
+        script: "Use-LabPreset s2d\nGet-StorageSubSystem Cluster* | Set-StorageHealthSetting -Name 'System.Storage.PhysicalDisk.AutoPool.Enabled' -Value False\n(Get-StorageHealthSetting -Name '*AutoPool*').Value",
         output: "False",
     }],
     run: Run::Now(change_setting),

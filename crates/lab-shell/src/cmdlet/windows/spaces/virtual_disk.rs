@@ -46,7 +46,7 @@ pub(super) const GET_JOB: Cmdlet = Cmdlet {
     name: "Get-StorageJob",
     synopsis: "Lists the repairs and rebalances that are running or suspended.",
     signature: &[
-        NAME.lab_only(&["FriendlyName"], "Use -Name."),
+        NAME.named().lab_only(&["FriendlyName"], "Use -Name."),
         Param::new(
             "JobState",
             Kind::List(&Kind::Choice(&["Running", "Suspended", "Completed"])),

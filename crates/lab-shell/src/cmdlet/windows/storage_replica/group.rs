@@ -3,6 +3,7 @@
 use lab_script::format::view;
 use lab_world::sites::{Group, Order, Partnership, Replication, Side, Status, VolumeAction, VolumeSettings};
 
+use super::partnership::{DESTINATION, DESTINATION_GROUP, SOURCE, SOURCE_GROUP};
 use super::{LOG_SIZE, MODE, RPO, find_group, host_at, lists_group, requested_settings};
 use crate::calendar::date;
 use crate::cmdlet::prelude::*;
@@ -97,15 +98,36 @@ fn object(
 pub(super) const GET: Cmdlet = Cmdlet {
     name: "Get-SRGroup",
     synopsis: "Lists the replication groups of a server. The property Replicas shows how much is still to be sent.",
-    signature: &[Param::new("Name", Kind::List(&Kind::Text), "Only these groups.").at(0), COMPUTER.at(1)],
+    signature: &[
+        COMPUTER.at(0),
+        Param::new("Name", Kind::List(&Kind::Text), "Only these groups.").at(1),
+        SOURCE,
+        SOURCE_GROUP,
+        DESTINATION,
+        DESTINATION_GROUP,
+    ],
     input: Input::Each,
     examples: &[Example {
         script: "Use-LabPreset two-sites -Replication Synchronous\nGet-SRGroup -ComputerName HV1 | Format-Table Name, IsPrimary, ReplicationStatus",
         output: "Name IsPrimary ReplicationStatus\n---- --------- -----------------\nRG1       True ContinuouslyReplicating\nRG2      False ContinuouslyReplicating",
     }],
-    run: Run::Now(|run| on_each_host(run, "ComputerName", list)),
+    run: Run::Now(list_everywhere),
     ..WINDOWS_CMDLET
 };
+
+/// Given a partnership, it lists the group on each of its two servers.
+fn list_everywhere(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
+    if run.value(SOURCE.name).is_none() {
+        return on_each_host(run, "ComputerName", list);
+    }
+    for (server, group) in [(SOURCE, SOURCE_GROUP), (DESTINATION, DESTINATION_GROUP)] {
+        let names = Value::list(run.items(group.name));
+        run.replace("Name", names);
+        let result = find::host(run.world(), &run.word(server.name)).and_then(|host| list(run, host));
+        run.continue_after(result)?;
+    }
+    Ok(())
+}
 
 fn list(run: &mut Invocation<'_>, host: HostId) -> Result<(), ErrorRecord> {
     let (now, world) = (run.session().now(), run.world());
@@ -124,8 +146,8 @@ fn list(run: &mut Invocation<'_>, host: HostId) -> Result<(), ErrorRecord> {
 }
 
 const NAME: Param =
-    Param::new("Name", Kind::Text, "The replication group.").at(0).required().from_pipe(Pipe::Property);
-const OF_SERVER: Param = Param { about: "Accepted. The lab finds a group by its name.", ..COMPUTER.at(1) };
+    Param::new("Name", Kind::Text, "The replication group.").at(1).required().from_pipe(Pipe::Property);
+const OF_SERVER: Param = Param { about: "Accepted. The lab finds a group by its name.", ..COMPUTER.at(0) };
 
 fn act(
     run: &mut Invocation<'_>,
@@ -141,12 +163,12 @@ fn act(
 pub(super) const SUSPEND: Cmdlet = Cmdlet {
     name: "Suspend-SRGroup",
     synopsis: "Pauses a replication. On the source, this also dismounts the volume until Sync-SRGroup.",
-    signature: &[NAME, OF_SERVER, FORCE],
+    signature: &[OF_SERVER, NAME, FORCE],
     input: Input::Each,
     changes: true,
     confirms: Confirms::ByDefault,
     examples: &[Example {
-        script: "Use-LabPreset two-sites -Replication Synchronous\nSuspend-SRGroup RG2 -Force\n(Get-SRGroup RG1 -ComputerName HV1).ReplicationStatus",
+        script: "Use-LabPreset two-sites -Replication Synchronous\nSuspend-SRGroup -Name RG2 -Force\n(Get-SRGroup -Name RG1 -ComputerName HV1).ReplicationStatus",
         output: "ReplicationSuspended",
     }],
     run: Run::Now(|run| act(run, |_, _, side| Some(VolumeAction::Suspend(side)))),
@@ -156,8 +178,9 @@ pub(super) const SUSPEND: Cmdlet = Cmdlet {
 pub(super) const SYNC: Cmdlet = Cmdlet {
     name: "Sync-SRGroup",
     synopsis: "Resumes a replication that is suspended.",
+    confirms: Confirms::Never,
     examples: &[Example {
-        script: "Use-LabPreset two-sites -Replication Synchronous\nSuspend-SRGroup RG2 -Force\nWait-Lab 1m\nSync-SRGroup RG2 -Force\n(Get-SRGroup RG1 -ComputerName HV1).ReplicationStatus",
+        script: "Use-LabPreset two-sites -Replication Synchronous\nSuspend-SRGroup -Name RG2 -Force\nWait-Lab 1m\nSync-SRGroup -Name RG2 -Force\n(Get-SRGroup -Name RG1 -ComputerName HV1).ReplicationStatus",
         output: "LogRecordCopyToDestination",
     }],
     run: Run::Now(|run| act(run, |_, it, _| it.suspended_at.map(|_| VolumeAction::Resume))),
@@ -167,10 +190,17 @@ pub(super) const SYNC: Cmdlet = Cmdlet {
 pub(super) const SET: Cmdlet = Cmdlet {
     name: "Set-SRGroup",
     synopsis: "Changes the log size or the mode of a replication. In the lab, both groups of a partnership share these settings.",
-    signature: &[NAME, OF_SERVER, MODE, RPO, LOG_SIZE, FORCE],
+    signature: &[
+        OF_SERVER,
+        NAME,
+        MODE,
+        RPO.lab_only(&["AsyncRPO"], "Use Set-SRPartnership."),
+        LOG_SIZE,
+        FORCE,
+    ],
     confirms: Confirms::Never,
     examples: &[Example {
-        script: "Use-LabPreset two-sites -Replication Synchronous\nSet-SRGroup RG1 -ReplicationMode Asynchronous\n(Get-SRGroup RG1 -ComputerName HV1).ReplicationMode",
+        script: "Use-LabPreset two-sites -Replication Synchronous\nSet-SRGroup -Name RG1 -ReplicationMode Asynchronous\n(Get-SRGroup -Name RG1 -ComputerName HV1).ReplicationMode",
         output: "Asynchronous",
     }],
     run: Run::Now(|run| act(run, |run, it, _| Some(VolumeAction::Set(requested_settings(run, it.settings))))),

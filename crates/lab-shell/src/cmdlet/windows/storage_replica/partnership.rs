@@ -31,14 +31,14 @@ fn object(world: &World, it: &Partnership) -> Object {
         .with("SourceRGName", it.source.name.as_str())
 }
 
-const SOURCE: Param =
+pub(super) const SOURCE: Param =
     Param::new("SourceComputerName", Names::Host.kind(), "The source server.").from_pipe(Pipe::Property);
-const SOURCE_GROUP: Param =
+pub(super) const SOURCE_GROUP: Param =
     Param::new("SourceRGName", Kind::Text, "The replication group of the source.").from_pipe(Pipe::Property);
-const DESTINATION: Param =
+pub(super) const DESTINATION: Param =
     Param::new("DestinationComputerName", Names::Host.kind(), "The destination server.")
         .from_pipe(Pipe::Property);
-const DESTINATION_GROUP: Param =
+pub(super) const DESTINATION_GROUP: Param =
     Param::new("DestinationRGName", Kind::Text, "The replication group of the destination.")
         .from_pipe(Pipe::Property);
 
@@ -80,7 +80,7 @@ pub(super) const NEW: Cmdlet = Cmdlet {
     changes: true,
     confirms: Confirms::Never,
     examples: &[Example {
-        script: "Use-LabPreset two-sites -Replication Synchronous\nEnter-PSSession HV1\nGet-SRPartnership | Remove-SRPartnership -Force\nGet-SRGroup | Remove-SRGroup -Force\nNew-SRPartnership HV1 RG1 C:\\ClusterStorage\\Volume1 L: -DestinationComputerName DR1 -DestinationRGName RG2 -DestinationVolumeName E: -DestinationLogVolumeName L: | Out-Null\n(Get-SRGroup RG2).ReplicationStatus",
+        script: "Use-LabPreset two-sites -Replication Synchronous\nEnter-PSSession HV1\nGet-SRPartnership | Remove-SRPartnership -Force\nGet-SRGroup | Remove-SRGroup -Force\nNew-SRPartnership HV1 RG1 C:\\ClusterStorage\\Volume1 L: -DestinationComputerName DR1 -DestinationRGName RG2 -DestinationVolumeName E: -DestinationLogVolumeName L: | Out-Null\n(Get-SRGroup -Name RG2).ReplicationStatus",
         output: "InitialBlockCopy",
     }],
     run: Run::Now(new),
@@ -146,8 +146,24 @@ pub(super) const GET: Cmdlet = Cmdlet {
     ..WINDOWS_CMDLET
 };
 
-/// The partnership that the names of its groups select. A lab with only one needs no name.
+const FIND: Param = Param::new(
+    "FindPartnership",
+    Kind::Switch,
+    "Finds the partnership by the names that are given. Without it, -SourceRGName, -DestinationComputerName and -DestinationRGName are required.",
+)
+.lab_only(&["FindPartnership"], "Pipe the partnership in from Get-SRPartnership.");
+
+/// The partnership that the names of its groups select. With `-FindPartnership`, a lab with only one needs no name.
 fn selected(run: &Invocation<'_>) -> Result<Partnership, ErrorRecord> {
+    let missing =
+        [SOURCE_GROUP, DESTINATION, DESTINATION_GROUP].into_iter().find(|it| run.value(it.name).is_none());
+    if let Some(missing) = missing.filter(|_| !run.flag(FIND.name)) {
+        return Err(invalid_argument(
+            "MissingMandatoryParameter",
+            &format!("{} needs -{}.", run.cmdlet.name, missing.name),
+            "Name both groups and the destination server, or pipe the partnership in from Get-SRPartnership.",
+        ));
+    }
     let names = [SOURCE_GROUP, DESTINATION_GROUP].map(|it| run.text(it.name));
     let found = names
         .into_iter()
@@ -189,6 +205,7 @@ pub(super) const SET: Cmdlet = Cmdlet {
         RPO,
         LOG_SIZE,
         FORCE,
+        FIND,
     ],
     input: Input::Each,
     changes: true,
@@ -226,9 +243,9 @@ pub(super) const REMOVE: Cmdlet = Cmdlet {
     name: "Remove-SRPartnership",
     synopsis: "Ends the replication of a volume. The destination stays dismounted until Remove-SRGroup removes its group.",
     notes: &[],
-    signature: &[SOURCE, SOURCE_GROUP, DESTINATION, DESTINATION_GROUP, FORCE],
+    signature: &[SOURCE, SOURCE_GROUP, DESTINATION, DESTINATION_GROUP, FORCE, FIND],
     examples: &[Example {
-        script: "Use-LabPreset two-sites -Replication Synchronous\nRemove-SRPartnership -SourceRGName RG1 -Force\n(Get-SRGroup RG1 -ComputerName HV1).ReplicationStatus",
+        script: "Use-LabPreset two-sites -Replication Synchronous\nGet-SRPartnership HV1 | Remove-SRPartnership -Force\n(Get-SRGroup -Name RG1 -ComputerName HV1).ReplicationStatus",
         output: "NotInPartnership",
     }],
     run: Run::Now(|run| {

@@ -56,6 +56,31 @@ pub(super) const GET_COMPUTER: Cmdlet = Cmdlet {
     ..WINDOWS_CMDLET
 };
 
+pub(super) const GET_OBJECT: Cmdlet = Cmdlet {
+    name: "Get-ADObject",
+    synopsis: "Lists computer objects, and with -IncludeDeletedObjects also those of clusters that have been deleted.",
+    notes: &["The lab's directory has no other objects."],
+    signature: &[
+        Param::new("Filter", Kind::Any, "A condition such as 'isDeleted -eq $true', or * for all.")
+            .required(),
+        Param::new("IncludeDeletedObjects", Kind::Switch, "Includes deleted objects."),
+        Param::new(
+            "Properties",
+            Kind::List(&Kind::Text),
+            "The properties to return. The lab always returns all of them.",
+        )
+        .alias(&["Property"]),
+        SERVER,
+        CREDENTIAL,
+    ],
+    examples: &[Example {
+        script: "Use-LabPreset cluster -Nodes 2 -Era 2022\nRemove-ADComputer CLUSTER1\nGet-ADObject -Filter 'isDeleted -eq $true' -IncludeDeletedObjects",
+        output: "Name     ObjectClass Deleted\n----     ----------- -------\nCLUSTER1 computer    True",
+    }],
+    run: Run::Now(objects),
+    ..WINDOWS_CMDLET
+};
+
 pub(super) const GET_DOMAIN: Cmdlet = Cmdlet {
     name: "Get-ADDomain",
     synopsis: "Shows the names of the lab's domain.",
@@ -205,6 +230,35 @@ fn computers(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
         let attribute = |name: &str| object.get(name).map_or(vec![Value::Null], |it| it.clone().into_items());
         let holds = condition.holds(&attribute, run.meter())?;
         if holds.ok_or_else(|| lacks("The lab lacks an attribute that this filter tests."))? {
+            run.emit(object);
+        }
+    }
+    Ok(())
+}
+
+fn objects(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
+    let world = run.world();
+    check_controller(world)?;
+    let unreadable = || not_modelled("The lab cannot read this filter.", "Specify *, and use Where-Object.");
+    let condition = match run.value("Filter") {
+        Some(Value::Block(code)) => filter(run, code.text()),
+        _ if run.word("Filter") == "*" => Some(Condition::All(Vec::new())),
+        _ => filter(run, &run.word("Filter")),
+    };
+    let condition = condition.ok_or_else(unreadable)?;
+    let deleted =
+        world.clusters.iter().filter(|(id, _)| is_deleted(world, *id) && run.flag("IncludeDeletedObjects"));
+    let present = accounts(world).into_iter().map(|(name, _)| (name, false));
+    for (name, is_deleted) in Vec::from_iter(present.chain(deleted.map(|(_, it)| (it.name.clone(), true)))) {
+        let object = Object::new("ADObject")
+            .with("Name", name.as_str())
+            .with("ObjectClass", "computer")
+            .with("Deleted", is_deleted)
+            .with("SamAccountName", format!("{name}$"))
+            .with_hidden("IsDeleted", is_deleted)
+            .shown_as(name.to_string());
+        let attribute = |name: &str| vec![object.get(name).cloned().unwrap_or_default()];
+        if condition.holds(&attribute, run.meter())?.ok_or_else(unreadable)? {
             run.emit(object);
         }
     }

@@ -58,10 +58,14 @@ fn resolve_name(run: &mut Invocation<'_>) -> Result<Object, ErrorRecord> {
             .with_if(false, "IPAddress", "")
             .with("NameHost", format!("{}.{}", found.name, world.domain_name())));
     }
-    let machine = world.host_name(computer(world, run.entered(), &given)?);
+    // A record outlasts the failure of its name.
+    let machine = match computer(world, run.entered(), &given) {
+        Err(_) if found.is_some() => None,
+        holder => Some(world.host_name(holder?).to_string()),
+    };
     let name = format!("{}.{}", world.short_name(&given), world.domain_name());
     // Only the lab says which machine holds the name now.
-    Ok(a_record(name, found.as_ref().map(|found| found.address.as_str())).with("NameHost", machine.as_str()))
+    Ok(a_record(name, found.as_ref().map(|found| found.address.as_str())).with("NameHost", machine))
 }
 
 fn a_record(name: String, address: Option<&str>) -> Object {

@@ -10,10 +10,14 @@ mod counter;
 mod credssp;
 mod directory;
 mod dns;
+mod domain_member;
 pub(crate) mod event_log;
+mod icacls;
 pub(crate) mod kept;
 mod machine;
+mod mpclaim;
 mod ping;
+mod pinged_device;
 mod power_plan;
 mod process;
 mod program;
@@ -21,6 +25,7 @@ mod reg;
 pub(super) mod registry;
 pub(crate) mod service;
 pub(crate) mod tasks;
+mod vssadmin;
 mod windows_update;
 
 pub(in crate::cmdlet) use credssp::warn_of_credssp;
@@ -30,7 +35,7 @@ pub(super) use service::{start_cluster_service, stop_cluster_service};
 use crate::cmdlet::Cmdlet;
 
 pub(in crate::cmdlet) const ACTIVE_DIRECTORY: &[&Cmdlet] =
-    &[&directory::GET_COMPUTER, &directory::GET_DOMAIN, &directory::GET_CONTROLLER];
+    &[&directory::GET_COMPUTER, &directory::GET_DOMAIN, &directory::GET_CONTROLLER, &directory::GET_OBJECT];
 
 pub(in crate::cmdlet) const CIM_CMDLETS: &[&Cmdlet] =
     &[&cim::GET, &cim::GET_ASSOCIATED, &cim::GET_CLASS, &cim::invoke::CIM];
@@ -44,6 +49,7 @@ pub(in crate::cmdlet) const MANAGEMENT: &[&Cmdlet] = &[
     &cim::GET_OBJECT,
     &cim::HOTFIX,
     &cim::invoke::WMI,
+    &domain_member::TEST_CHANNEL,
     &event_log::CLASSIC,
     &machine::DRIVES,
     &machine::TIME_ZONE,
@@ -63,6 +69,10 @@ pub(in crate::cmdlet) const PROGRAMS: &[&Cmdlet] = &[
     &command_prompt::CMD,
     &command_prompt::SHUTDOWN,
     &command_prompt::WHOAMI,
+    &domain_member::GPUPDATE,
+    &domain_member::NLTEST,
+    &icacls::ICACLS,
+    &mpclaim::MPCLAIM,
     &ping::PING,
     &power_plan::POWERCFG,
     &process::NOTEPAD,
@@ -70,6 +80,7 @@ pub(in crate::cmdlet) const PROGRAMS: &[&Cmdlet] = &[
     &program::NET,
     &program::SC,
     &reg::REG,
+    &vssadmin::VSSADMIN,
 ];
 
 pub(in crate::cmdlet) const PS_WINDOWS_UPDATE: &[&Cmdlet] = &[

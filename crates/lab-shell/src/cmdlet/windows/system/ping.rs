@@ -6,6 +6,7 @@ use lab_world::converged::STANDARD_FRAME;
 use lab_world::state::Power;
 
 use super::arguments::not_modelled;
+use super::pinged_device::Device;
 use crate::cmdlet::computer_names::{Address, LOOPBACK, computer, is_local, look_up};
 use crate::cmdlet::prelude::*;
 use crate::cmdlet::windows::cluster::network_holding;
@@ -18,6 +19,8 @@ const SIZE: Param = Param::new(
     Kind::IntIn(0, 65_500),
     "The size of each echo request, in bytes. The default is 32.",
 );
+pub(super) const ISCSI_PORT: u32 = 3_260;
+pub(super) const SMB_PORT: u32 = 445;
 const USUAL_SIZE: u32 = 32;
 /// The headers of Ethernet, IP and ICMP.
 const HEADERS: u32 = 42;
@@ -59,7 +62,7 @@ pub(super) const TEST: Cmdlet = Cmdlet {
 pub(super) const TEST_PORT: Cmdlet = Cmdlet {
     name: "Test-NetConnection",
     aliases: &["tnc"],
-    synopsis: "Tests whether a computer in the lab responds, and whether it listens on a port such as 3343 (cluster) or 6600 (live migration).",
+    synopsis: "Tests whether a computer in the lab responds, and whether it listens on a port such as 3260 (iSCSI), 3343 (cluster) or 6600 (live migration).",
     signature: &[
         TARGETS.single_in_windows(),
         Param::new("CommonTCPPort", Kind::Choice(&["SMB", "WINRM", "RDP", "HTTP"]), "A port by its name.")
@@ -134,7 +137,7 @@ impl Address {
 }
 
 /// Each end cuts an echo to its own frames, and a hop drops a frame that is too large for it (facts: networks A7).
-fn frames_fit(world: &World, ends: &[NicId], size: u32) -> bool {
+pub(super) fn frames_fit(world: &World, ends: &[NicId], size: u32) -> bool {
     let largest = ends.iter().map(|it| world.frame_of(*it).min(size + HEADERS)).max();
     let mut hops = ends.iter().flat_map(|it| [Some(*it), world.uplink(*it)]).flatten();
     hops.all(|it| Some(world.frame_of(it)) >= largest)
@@ -147,9 +150,13 @@ fn echo_size(run: &Invocation<'_>) -> u32 {
 /// True if `-f` keeps an echo from leaving the sender.
 fn is_too_large(run: &Invocation<'_>, name: &str) -> bool {
     let (world, from) = (run.world(), run.entered());
-    let target = look_up(world, from, name).filter(|it| run.flag("DontFragment") && it.host != from);
-    let frame = |target: Address| {
-        from.and_then(|it| world.nic_on(it, target.network)).map_or(STANDARD_FRAME, |it| world.frame_of(it))
+    let of_computer = || look_up(world, from, name).filter(|it| it.host != from).map(|it| it.network);
+    let target = Device::find(world, from, name)
+        .and_then(|it| it.network)
+        .or_else(of_computer)
+        .filter(|_| run.flag("DontFragment"));
+    let frame = |network| {
+        from.and_then(|it| world.nic_on(it, network)).map_or(STANDARD_FRAME, |it| world.frame_of(it))
     };
     target.map(frame).is_some_and(|frame| echo_size(run) + HEADERS > frame)
 }
@@ -165,7 +172,7 @@ fn resolve(world: &World, from: Option<HostId>, given: &str) -> Result<Option<Ad
     if found.is_none() && find::host(world, name).is_err() && is_other {
         return Err(not_modelled(
             format!("The lab cannot ping {name}."),
-            "Only hosts, guests with Windows, clusters and roles with an address respond. Get-LabAvailability shows whether a role was reachable.",
+            "Only hosts, guests with Windows, iSCSI arrays, clusters and roles with an address respond. Get-LabAvailability shows whether a role was reachable.",
         ));
     }
     Ok(found)
@@ -175,6 +182,7 @@ fn resolve(world: &World, from: Option<HostId>, given: &str) -> Result<Option<Ad
 pub(super) fn report_if_outside(run: &mut Invocation<'_>, given: &str) {
     let is_outside = match given.parse() {
         _ if is_local(given) || look_up(run.world(), run.entered(), given).is_some() => false,
+        _ if Device::find(run.world(), run.entered(), given).is_some() => false,
         Ok(address) => network_holding(run.world(), address).is_none(),
         Err(_) => run.world().short_name(given).contains('.'),
     };
@@ -199,6 +207,9 @@ async fn echoes(
         all.push(if is_local(name) {
             from.map_or(Ok(()), |host| check_reachable(run.world(), host))?;
             Some((LOOPBACK.to_owned(), 0))
+        } else if let Some(device) = Device::find(run.world(), from, name) {
+            from.map_or(Ok(()), |host| check_reachable(run.world(), host))?;
+            device.echo(run.world(), from, echo_size(run)).map(|millis| (device.address, millis))
         } else {
             let target = resolve(run.world(), from, name)?;
             target
@@ -302,25 +313,34 @@ async fn test_port(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
 }
 
 fn probe(world: &World, from: Option<HostId>, name: &str, port: Option<u32>) -> Result<Object, ErrorRecord> {
-    let target = resolve(world, from, name)?;
-    let reached = target.as_ref().filter(|it| it.echo(world, from, USUAL_SIZE).is_some());
-    let is_open = match (reached, port) {
-        (Some(Address { host: Some(host), network, .. }), Some(port)) => {
-            world.hosts[*host].power == Power::On && is_listening(world, *host, *network, port)?
-        }
-        _ => false,
+    let (target, answers, is_open) = if let Some(device) = Device::find(world, from, name) {
+        from.map_or(Ok(()), |host| check_reachable(world, host))?;
+        let answers = device.echo(world, from, USUAL_SIZE).is_some();
+        let is_open = port.filter(|_| answers).map_or(Ok(false), |port| device.is_listening(world, port))?;
+        (Some((device.address, device.network)), answers, is_open)
+    } else {
+        let target = resolve(world, from, name)?;
+        let reached = target.as_ref().filter(|it| it.echo(world, from, USUAL_SIZE).is_some());
+        let is_open = match (reached, port) {
+            (Some(Address { host: Some(host), network, .. }), Some(port)) => {
+                world.hosts[*host].power == Power::On && is_listening(world, *host, *network, port)?
+            }
+            _ => false,
+        };
+        let answers = reached.is_some();
+        (target.map(|it| (it.address, Some(it.network))), answers, is_open)
     };
     let nic = from
         .zip(target.as_ref())
-        .and_then(|(from, it)| world.nic_on(from, it.network))
+        .and_then(|(from, it)| world.nic_on(from, it.1?))
         .map(|nic| &world.nics[nic]);
     Ok(Object::new("TestNetConnectionResult")
         .with("ComputerName", name)
-        .with("RemoteAddress", target.as_ref().map(|it| ip(&it.address)))
+        .with("RemoteAddress", target.as_ref().map(|it| ip(&it.0)))
         .with("RemotePort", port.unwrap_or(0))
         .with("InterfaceAlias", nic.map(|nic| nic.name.as_str()))
         .with("SourceAddress", nic.map(|nic| nic.address.as_str()))
-        .with("PingSucceeded", reached.is_some())
+        .with("PingSucceeded", answers)
         .with("TcpTestSucceeded", is_open))
 }
 
@@ -328,13 +348,14 @@ fn is_listening(world: &World, host: HostId, network: NetworkId, port: u32) -> R
     let machine = &world.hosts[host];
     Ok(match port {
         135 | 3_389 | 5_985 => machine.remote,
-        445 => world.nic_on(host, network).is_some_and(|nic| world.nics[nic].sharing),
-        3_343 => machine.service().is_some(),
+        SMB_PORT => world.nic_on(host, network).is_some_and(|nic| world.nics[nic].sharing),
+        ISCSI_PORT => world.arrays.iter().any(|(id, it)| world.server_of(id) == Some(host) && it.serves()),
+        3_343 => machine.service().is_some() && !world.blocks_cluster_port(host),
         6_600 => machine.migration_port && machine.features.contains(&Feature::HyperV),
         _ => {
             return Err(not_modelled(
                 format!("The lab does not model port {port}."),
-                "It models ports 135, 445, 3343, 3389, 5985 and 6600.",
+                "It models ports 135, 445, 3260, 3343, 3389, 5985 and 6600.",
             ));
         }
     })

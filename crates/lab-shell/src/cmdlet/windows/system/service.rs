@@ -34,7 +34,7 @@ const ALWAYS_RUNNING: [(&str, &str, &str); 9] = [
     ("LanmanWorkstation", "Workstation", "Set-NetAdapterBinding turns the client off."),
     ("MSiSCSI", "Microsoft iSCSI Initiator Service", "Disconnect-IscsiTarget ends a session."),
     ("RpcSs", "Remote Procedure Call (RPC)", WITH_HOST),
-    ("vmms", "Hyper-V Virtual Machine Management", WITH_HOST),
+    ("vmms", "Hyper-V Virtual Machine Management", "Restart-Service restarts it."),
     ("Winmgmt", "Windows Management Instrumentation", WITH_HOST),
     (
         "WinRM",
@@ -339,10 +339,17 @@ async fn restart_selected(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
         if let ServiceOrigin::Role(..) = service.origin {
             return Err(clustered_error(&service));
         }
-        let waiting = run.always_wait();
-        stop(run, &service).await?;
-        drop(waiting);
-        start(run, &service, StartMode::Normal).await?;
+        if service.name == "vmms" {
+            // The VMs run on in their own processes.
+            for backup in super::vssadmin::stuck_backups(run.world(), service.host) {
+                run.submit(Command::Clear(backup))?;
+            }
+        } else {
+            let waiting = run.always_wait();
+            stop(run, &service).await?;
+            drop(waiting);
+            start(run, &service, StartMode::Normal).await?;
+        }
         pass_thru(run, &service);
     }
     Ok(())

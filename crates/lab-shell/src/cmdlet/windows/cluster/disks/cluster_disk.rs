@@ -190,13 +190,13 @@ pub(crate) const CLEAR_DISK_RESERVATION: Cmdlet = Cmdlet {
     synopsis: "Clears the persistent reservation of a disk from a node. Any host can then write to the disk.",
     signature: &[
         Param::new("Disk", Kind::List(&Kind::IntIn(0, u32::MAX as i64)), "Numbers of disks on the node.")
-            .at(0)
             .required(),
         Param::new(
             "Node",
             Kind::List(&Names::Host.kind()),
             "The nodes. The default is the host of the current Enter-PSSession.",
-        ),
+        )
+        .at(0),
         FORCE,
     ],
     changes: true,

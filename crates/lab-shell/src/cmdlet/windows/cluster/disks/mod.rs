@@ -2,4 +2,4 @@
 
 pub(super) mod cluster_disk;
 pub(super) mod shared_volume;
-pub(super) mod volume;
+pub(crate) mod volume;

@@ -21,9 +21,8 @@ pub(crate) const NEW: Cmdlet = Cmdlet {
     name: "New-ClusterFaultDomain",
     synopsis: "Creates a site, a rack or a chassis.",
     signature: &[
-        Param::new("Name", Kind::Text, "The name.").at(0).required(),
+        Param::new("Name", Kind::Text, "The name.").required(),
         Param::new("Type", Kind::Choice(&["Site", "Rack", "Chassis"]), "The type of fault domain.")
-            .at(1)
             .required()
             .alias(&["FaultDomainType"]),
         PARENT,
@@ -35,7 +34,7 @@ pub(crate) const NEW: Cmdlet = Cmdlet {
     changes: true,
     confirms: Confirms::Never,
     examples: &[Example {
-        script: "Use-LabPreset cluster -Nodes 2 -Era 2022\nNew-ClusterFaultDomain East -Type Site",
+        script: "Use-LabPreset cluster -Nodes 2 -Era 2022\nNew-ClusterFaultDomain -Name East -Type Site",
         output: "WARNING: The lab has no storage affinity: a VM stays in its site even if another site owns its shared volume. Windows moves the VM to that site after a minute.\nName Type ParentName ChildrenNames\n---- ---- ---------- -------------\nEast Site            {}",
     }],
     run: Run::Needs(&[Need::StableCluster, Need::AllOrNothing], &Run::Waits(|run| Box::pin(create(run)))),
@@ -53,7 +52,7 @@ pub(crate) const GET: Cmdlet = Cmdlet {
     ],
     input: Input::Each,
     examples: &[Example {
-        script: "Use-LabPreset cluster -Nodes 2 -Era 2022\nNew-ClusterFaultDomain East -Type Site | Out-Null\nGet-ClusterFaultDomain",
+        script: "Use-LabPreset cluster -Nodes 2 -Era 2022\nNew-ClusterFaultDomain -Name East -Type Site | Out-Null\nGet-ClusterFaultDomain",
         output: "WARNING: The lab has no storage affinity: a VM stays in its site even if another site owns its shared volume. Windows moves the VM to that site after a minute.\nName Type ParentName ChildrenNames\n---- ---- ---------- -------------\nEast Site            {}\nN1   Node            {}\nN2   Node            {}",
     }],
     run: Run::Now(list_fault_domains),
@@ -79,7 +78,7 @@ pub(crate) const SET: Cmdlet = Cmdlet {
     changes: true,
     confirms: Confirms::Never,
     examples: &[Example {
-        script: "Use-LabPreset cluster -Nodes 2 -Era 2022\nNew-ClusterFaultDomain East -Type Site | Out-Null\nSet-ClusterFaultDomain N1 -Parent East\nGet-ClusterFaultDomain",
+        script: "Use-LabPreset cluster -Nodes 2 -Era 2022\nNew-ClusterFaultDomain -Name East -Type Site | Out-Null\nSet-ClusterFaultDomain N1 -Parent East\nGet-ClusterFaultDomain",
         output: "WARNING: The lab has no storage affinity: a VM stays in its site even if another site owns its shared volume. Windows moves the VM to that site after a minute.\nName Type ParentName ChildrenNames\n---- ---- ---------- -------------\nEast Site            {N1}\nN1   Node East       {}\nN2   Node            {}",
     }],
     run: Run::Needs(&[Need::StableCluster], &Run::Waits(|run| Box::pin(set(run)))),
@@ -101,7 +100,7 @@ pub(crate) const REMOVE: Cmdlet = Cmdlet {
     input: Input::Each,
     changes: true,
     examples: &[Example {
-        script: "Use-LabPreset cluster -Nodes 2 -Era 2022\nNew-ClusterFaultDomain East -Type Site | Out-Null\nRemove-ClusterFaultDomain East\nGet-ClusterFaultDomain",
+        script: "Use-LabPreset cluster -Nodes 2 -Era 2022\nNew-ClusterFaultDomain -Name East -Type Site | Out-Null\nRemove-ClusterFaultDomain East\nGet-ClusterFaultDomain",
         output: "WARNING: The lab has no storage affinity: a VM stays in its site even if another site owns its shared volume. Windows moves the VM to that site after a minute.\nName Type ParentName ChildrenNames\n---- ---- ---------- -------------\nN1   Node            {}\nN2   Node            {}",
     }],
     run: Run::Needs(

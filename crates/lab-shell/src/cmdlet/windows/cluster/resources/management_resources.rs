@@ -9,7 +9,7 @@ use crate::cmdlet::windows::system::arguments::not_modelled;
 const QOS: &str = "Storage QoS Policy Manager";
 const WMI: &str = "Virtual Machine Cluster WMI";
 const HEALTH: &str = "Health Service";
-pub(super) const KINDS: [&str; 3] = [QOS, WMI, HEALTH];
+pub(crate) const KINDS: [&str; 3] = [QOS, WMI, HEALTH];
 
 pub(super) fn resources(world: &World, database: &Database) -> Vec<Resource> {
     // These resources arrived in the same version as Storage Spaces Direct.

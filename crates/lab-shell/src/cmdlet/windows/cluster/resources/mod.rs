@@ -1,8 +1,8 @@
 //! Resources and their parameters.
 
-pub(super) mod list;
+pub(crate) mod list;
 pub(super) mod maintenance;
-pub(super) mod management_resources;
+pub(crate) mod management_resources;
 pub(super) mod parameter;
 pub(crate) mod pool_resource;
 pub(crate) mod resource;

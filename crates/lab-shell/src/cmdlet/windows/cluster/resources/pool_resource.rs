@@ -19,7 +19,7 @@ pub(crate) fn group_name(world: &World) -> String {
     cluster_guid(world, GuidKind::Group, u32::MAX)
 }
 
-pub(super) fn resource(world: &World, database: &Database) -> Option<Resource> {
+pub(crate) fn resource(world: &World, database: &Database) -> Option<Resource> {
     let spaces = world
         .spaces()
         .filter(|it| it.pool.is_some() && world.spaces_cluster() == Some(world.cluster_id()))?;

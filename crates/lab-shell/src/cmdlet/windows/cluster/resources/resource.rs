@@ -109,7 +109,7 @@ pub(crate) fn resources(world: &World, database: &Database) -> Vec<Resource> {
 }
 
 /// The resources that follow from the kind of a group.
-fn of_group(world: &World, id: GroupId, group: &Group) -> Vec<Resource> {
+pub(crate) fn of_group(world: &World, id: GroupId, group: &Group) -> Vec<Resource> {
     let made = |name: String, kind, owner_group: Name| Resource {
         name: name.into(),
         state: state_word(group.state),
@@ -308,7 +308,7 @@ pub(crate) fn resource_object(world: &World, resource: &Resource) -> Object {
 
 pub(crate) fn name_state(world: &World) -> &'static str {
     match world.cluster().map(|cluster| cluster.name_state) {
-        Some(NameState::Online) if has_failed_address(world, lab_cluster::CORE_GROUP) => "Offline",
+        Some(_) if has_failed_address(world, lab_cluster::CORE_GROUP) => "Offline",
         Some(NameState::Online) => "Online",
         Some(NameState::Failed(_)) => "Failed",
         Some(NameState::Offline) | None => "Offline",

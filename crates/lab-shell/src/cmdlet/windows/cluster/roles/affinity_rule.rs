@@ -22,11 +22,7 @@ const TYPES: Kind = Kind::Choice(&["SameFaultDomain", "SameNode", "DifferentFaul
 pub(crate) const NEW: Cmdlet = Cmdlet {
     name: "New-ClusterAffinityRule",
     synopsis: "Creates a rule that keeps roles together or apart, by node or by fault domain.",
-    signature: &[
-        NAME,
-        Param::new("RuleType", TYPES, "The type of the rule.").at(1).required(),
-        CLUSTER_SESSION,
-    ],
+    signature: &[NAME, Param::new("RuleType", TYPES, "The type of the rule.").required(), CLUSTER_SESSION],
     input: Input::Each,
     changes: true,
     confirms: Confirms::Never,

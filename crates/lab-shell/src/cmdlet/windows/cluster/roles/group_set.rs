@@ -20,8 +20,8 @@ pub(crate) const NEW: Cmdlet = Cmdlet {
     name: "New-ClusterGroupSet",
     synopsis: "Creates a set of roles that can start before or after another set.",
     signature: &[
-        NAME,
-        GROUP,
+        NAME.named(),
+        GROUP.named(),
         CLUSTER_SESSION,
         Param::new("Providers", Kind::Text, "The set that starts first. The lab accepts only one.")
             .list_in_windows(),
@@ -30,7 +30,7 @@ pub(crate) const NEW: Cmdlet = Cmdlet {
     changes: true,
     confirms: Confirms::Never,
     examples: &[Example {
-        script: "Use-LabPreset cluster -Nodes 2 -Era 2022\nNew-LabRole APP -Node N1 | Out-Null\nNew-ClusterGroupSet Apps -Group APP",
+        script: "Use-LabPreset cluster -Nodes 2 -Era 2022\nNew-LabRole APP -Node N1 | Out-Null\nNew-ClusterGroupSet -Name Apps -Group APP",
         output: "Name GroupNames ProviderNames StartupDelayTrigger StartupDelay IsGlobal\n---- ---------- ------------- ------------------- ------------ --------\nApps {APP}      {}            Delay                         20 False",
     }],
     run: Run::Needs(&[Need::StableCluster, Need::AllOrNothing], &Run::Waits(|run| Box::pin(create(run)))),
@@ -47,7 +47,7 @@ pub(crate) const GET: Cmdlet = Cmdlet {
     ],
     input: Input::Each,
     examples: &[Example {
-        script: "Use-LabPreset cluster -Nodes 2 -Era 2022\nNew-LabRole APP -Node N1 | Out-Null\nNew-ClusterGroupSet Apps -Group APP | Out-Null\nGet-ClusterGroupSet",
+        script: "Use-LabPreset cluster -Nodes 2 -Era 2022\nNew-LabRole APP -Node N1 | Out-Null\nNew-ClusterGroupSet -Name Apps -Group APP | Out-Null\nGet-ClusterGroupSet",
         output: "Name GroupNames ProviderNames StartupDelayTrigger StartupDelay IsGlobal\n---- ---------- ------------- ------------------- ------------ --------\nApps {APP}      {}            Delay                         20 False",
     }],
     run: Run::Now(list_sets),
@@ -85,7 +85,7 @@ pub(crate) const SET: Cmdlet = Cmdlet {
     changes: true,
     confirms: Confirms::Never,
     examples: &[Example {
-        script: "Use-LabPreset cluster -Nodes 2 -Era 2022\nNew-LabRole APP -Node N1 | Out-Null\nNew-ClusterGroupSet Apps -Group APP | Out-Null\nSet-ClusterGroupSet Apps -StartupSetting Online -StartupDelay 5\nGet-ClusterGroupSet",
+        script: "Use-LabPreset cluster -Nodes 2 -Era 2022\nNew-LabRole APP -Node N1 | Out-Null\nNew-ClusterGroupSet -Name Apps -Group APP | Out-Null\nSet-ClusterGroupSet Apps -StartupSetting Online -StartupDelay 5\nGet-ClusterGroupSet",
         output: "Name GroupNames ProviderNames StartupDelayTrigger StartupDelay IsGlobal\n---- ---------- ------------- ------------------- ------------ --------\nApps {APP}      {}            Online                         5 False",
     }],
     run: Run::Needs(&[Need::StableCluster], &Run::Waits(|run| Box::pin(set(run)))),
@@ -99,7 +99,7 @@ pub(crate) const REMOVE: Cmdlet = Cmdlet {
     input: Input::Each,
     changes: true,
     examples: &[Example {
-        script: "Use-LabPreset cluster -Nodes 2 -Era 2022\nNew-LabRole APP -Node N1 | Out-Null\nNew-ClusterGroupSet Apps -Group APP | Out-Null\nNew-LabRole SQL -Node N2 | Out-Null\nNew-ClusterGroupSet Data -Group SQL | Out-Null\nAdd-ClusterGroupSetDependency Apps -Provider Data\nRemove-ClusterGroupSet Data\nGet-ClusterGroupSet",
+        script: "Use-LabPreset cluster -Nodes 2 -Era 2022\nNew-LabRole APP -Node N1 | Out-Null\nNew-ClusterGroupSet -Name Apps -Group APP | Out-Null\nNew-LabRole SQL -Node N2 | Out-Null\nNew-ClusterGroupSet -Name Data -Group SQL | Out-Null\nAdd-ClusterGroupSetDependency Apps -Provider Data\nRemove-ClusterGroupSet Data\nGet-ClusterGroupSet",
         output: "Name GroupNames ProviderNames StartupDelayTrigger StartupDelay IsGlobal\n---- ---------- ------------- ------------------- ------------ --------\nApps {APP}      {}            Delay                         20 False",
     }],
     run: Run::Needs(&[Need::StableCluster], &Run::Waits(|run| Box::pin(change(run, SetChange::Delete)))),
@@ -114,7 +114,7 @@ pub(crate) const ADD_GROUP: Cmdlet = Cmdlet {
     changes: true,
     confirms: Confirms::Never,
     examples: &[Example {
-        script: "Use-LabPreset cluster -Nodes 2 -Era 2022\nNew-LabRole APP -Node N1 | Out-Null\nNew-ClusterGroupSet Apps | Out-Null\nAdd-ClusterGroupToSet Apps -Group APP\nGet-ClusterGroupSet",
+        script: "Use-LabPreset cluster -Nodes 2 -Era 2022\nNew-LabRole APP -Node N1 | Out-Null\nNew-ClusterGroupSet -Name Apps | Out-Null\nAdd-ClusterGroupToSet Apps -Group APP\nGet-ClusterGroupSet",
         output: "Name GroupNames ProviderNames StartupDelayTrigger StartupDelay IsGlobal\n---- ---------- ------------- ------------------- ------------ --------\nApps {APP}      {}            Delay                         20 False",
     }],
     run: Run::Needs(&[Need::StableCluster], &Run::Waits(|run| Box::pin(add_groups(run)))),
@@ -129,7 +129,7 @@ pub(crate) const REMOVE_GROUP: Cmdlet = Cmdlet {
     changes: true,
     confirms: Confirms::Never,
     examples: &[Example {
-        script: "Use-LabPreset cluster -Nodes 2 -Era 2022\nNew-LabRole APP -Node N1 | Out-Null\nNew-ClusterGroupSet Apps -Group APP | Out-Null\nRemove-ClusterGroupFromSet Apps -Group APP\nGet-ClusterGroupSet",
+        script: "Use-LabPreset cluster -Nodes 2 -Era 2022\nNew-LabRole APP -Node N1 | Out-Null\nNew-ClusterGroupSet -Name Apps -Group APP | Out-Null\nRemove-ClusterGroupFromSet Apps -Group APP\nGet-ClusterGroupSet",
         output: "Name GroupNames ProviderNames StartupDelayTrigger StartupDelay IsGlobal\n---- ---------- ------------- ------------------- ------------ --------\nApps {}         {}            Delay                         20 False",
     }],
     run: Run::Needs(&[Need::StableCluster], &Run::Waits(|run| Box::pin(remove_groups(run)))),
@@ -144,7 +144,7 @@ pub(crate) const ADD_DEPENDENCY: Cmdlet = Cmdlet {
     changes: true,
     confirms: Confirms::Never,
     examples: &[Example {
-        script: "Use-LabPreset cluster -Nodes 2 -Era 2022\nNew-LabRole APP -Node N1 | Out-Null\nNew-ClusterGroupSet Apps -Group APP | Out-Null\nNew-LabRole SQL -Node N2 | Out-Null\nNew-ClusterGroupSet Data -Group SQL | Out-Null\nAdd-ClusterGroupSetDependency Apps -Provider Data\nGet-ClusterGroupSet",
+        script: "Use-LabPreset cluster -Nodes 2 -Era 2022\nNew-LabRole APP -Node N1 | Out-Null\nNew-ClusterGroupSet -Name Apps -Group APP | Out-Null\nNew-LabRole SQL -Node N2 | Out-Null\nNew-ClusterGroupSet -Name Data -Group SQL | Out-Null\nAdd-ClusterGroupSetDependency Apps -Provider Data\nGet-ClusterGroupSet",
         output: "Name GroupNames ProviderNames StartupDelayTrigger StartupDelay IsGlobal\n---- ---------- ------------- ------------------- ------------ --------\nApps {APP}      {Data}        Delay                         20 False\nData {SQL}      {}            Delay                         20 False",
     }],
     run: Run::Needs(&[Need::StableCluster], &Run::Waits(|run| Box::pin(add_dependency(run)))),
@@ -159,7 +159,7 @@ pub(crate) const REMOVE_DEPENDENCY: Cmdlet = Cmdlet {
     changes: true,
     confirms: Confirms::Never,
     examples: &[Example {
-        script: "Use-LabPreset cluster -Nodes 2 -Era 2022\nNew-LabRole APP -Node N1 | Out-Null\nNew-ClusterGroupSet Apps -Group APP | Out-Null\nNew-LabRole SQL -Node N2 | Out-Null\nNew-ClusterGroupSet Data -Group SQL | Out-Null\nAdd-ClusterGroupSetDependency Apps -Provider Data\nRemove-ClusterGroupSetDependency Apps -Provider Data\nGet-ClusterGroupSet",
+        script: "Use-LabPreset cluster -Nodes 2 -Era 2022\nNew-LabRole APP -Node N1 | Out-Null\nNew-ClusterGroupSet -Name Apps -Group APP | Out-Null\nNew-LabRole SQL -Node N2 | Out-Null\nNew-ClusterGroupSet -Name Data -Group SQL | Out-Null\nAdd-ClusterGroupSetDependency Apps -Provider Data\nRemove-ClusterGroupSetDependency Apps -Provider Data\nGet-ClusterGroupSet",
         output: "Name GroupNames ProviderNames StartupDelayTrigger StartupDelay IsGlobal\n---- ---------- ------------- ------------------- ------------ --------\nApps {APP}      {}            Delay                         20 False\nData {SQL}      {}            Delay                         20 False",
     }],
     run: Run::Needs(&[Need::StableCluster], &Run::Waits(|run| Box::pin(remove_dependency(run)))),
@@ -171,7 +171,6 @@ pub(crate) const GET_DEPENDENCY: Cmdlet = Cmdlet {
     synopsis: "Lists the group sets that depend on another one.",
     signature: &[
         Param::new("Name", Kind::List(&Kind::Text), "Only these names. Wildcards are allowed.")
-            .at(0)
             .single_in_windows(),
         CLUSTER_SESSION,
         Param::new("Provider", Kind::Text, "The sets that wait for this one."),
@@ -183,7 +182,7 @@ pub(crate) const GET_DEPENDENCY: Cmdlet = Cmdlet {
     input: Input::Each,
     confirms: Confirms::Never,
     examples: &[Example {
-        script: "Use-LabPreset cluster -Nodes 2 -Era 2022\nNew-LabRole APP -Node N1 | Out-Null\nNew-ClusterGroupSet Apps -Group APP | Out-Null\nNew-LabRole SQL -Node N2 | Out-Null\nNew-ClusterGroupSet Data -Group SQL | Out-Null\nAdd-ClusterGroupSetDependency Apps -Provider Data\nGet-ClusterGroupSetDependency",
+        script: "Use-LabPreset cluster -Nodes 2 -Era 2022\nNew-LabRole APP -Node N1 | Out-Null\nNew-ClusterGroupSet -Name Apps -Group APP | Out-Null\nNew-LabRole SQL -Node N2 | Out-Null\nNew-ClusterGroupSet -Name Data -Group SQL | Out-Null\nAdd-ClusterGroupSetDependency Apps -Provider Data\nGet-ClusterGroupSetDependency",
         output: "Name GroupNames ProviderNames StartupDelayTrigger StartupDelay IsGlobal\n---- ---------- ------------- ------------------- ------------ --------\nApps {APP}      {Data}        Delay                         20 False",
     }],
     run: Run::Now(list_dependencies),

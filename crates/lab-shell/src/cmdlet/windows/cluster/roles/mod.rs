@@ -9,7 +9,7 @@ pub(super) mod group_set;
 pub(super) mod monitored_item;
 pub(super) mod moves;
 pub(super) mod order;
-pub(super) mod owners;
+pub(crate) mod owners;
 pub(crate) mod scale_out_server;
 pub(super) mod service_role;
 pub(super) mod vm_role;

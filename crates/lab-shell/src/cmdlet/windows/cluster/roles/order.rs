@@ -14,6 +14,7 @@ use crate::cmdlet::windows::cluster::common::{database, group_owner, group_state
 use crate::cmdlet::windows::cluster::{NO_MEMORY, lacks_memory};
 use crate::cmdlet::windows::common::wait_limit;
 use crate::mirror::show_why_hint;
+use crate::windows_view::status::reason;
 
 /// Longer than saving or copying the largest VM. After it, the cmdlet reports that the work continues.
 const LIMIT: SimDuration = SimDuration::from_secs(4 * 3_600);
@@ -222,6 +223,10 @@ fn move_failed(world: &World, group: GroupId, node: impl Display, failure: VmFai
         _ => format!("{role} stays where it was. "),
     };
     ErrorRecord::refusal(Category::InvalidOperation, "MoveFailed", message)
+        .on_windows(format!(
+            "An error occurred while moving the clustered role '{role}'. {}",
+            reason(failure)
+        ))
         .hint(format!("{stays}{}", show_why_hint(role.as_str())))
         .rule("facts: migration §7, 21502")
 }
@@ -250,6 +255,7 @@ fn group_failed(world: &World, group: GroupId, why: Option<&str>) -> ErrorRecord
     let what = if is_stopping { "did not stop cleanly" } else { "could not be brought online" };
     let message = format!("{role} {what}: {}", why.unwrap_or("no node could run it."));
     ErrorRecord::refusal(Category::InvalidOperation, "GroupFailed", message)
+        .on_windows(format!("The clustered role '{role}' {what}. The cluster resource failed."))
         .hint(show_why_hint(role.as_str()))
         .rule("facts: roles §2, 1069")
 }

@@ -148,6 +148,7 @@ pub(crate) const SET: Cmdlet = Cmdlet {
     synopsis: "Sets the preferred owners of a role, in order, or the possible owners of a resource.",
     notes: &["The possible owners of one resource apply to its whole role."],
     signature: &[
+        // The reference gives it no position, but Microsoft's own DSC resource passes it by position.
         Param::new(
             "Owners",
             Kind::List(&Names::Node.kind()),

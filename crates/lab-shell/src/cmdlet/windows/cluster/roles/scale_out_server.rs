@@ -65,7 +65,7 @@ pub(crate) const GET: Cmdlet = Cmdlet {
     name: "Get-StorageFileServer",
     synopsis: "Lists the Scale-Out File Servers of the cluster. Windows lists its other file servers too.",
     signature: &[
-        Param::new("FriendlyName", Kind::List(&Kind::Text), "Only these names. Wildcards are allowed.").at(0),
+        Param::new("FriendlyName", Kind::List(&Kind::Text), "Only these names. Wildcards are allowed."),
         NODE,
     ],
     examples: &[Example {

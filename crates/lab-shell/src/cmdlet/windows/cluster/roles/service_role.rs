@@ -129,10 +129,9 @@ pub(crate) const ADD_FILE_SERVER_ROLE: Cmdlet = Cmdlet {
     synopsis: "Creates a clustered file server from disks in Available Storage. The file server cannot use a Cluster Shared Volume, which on 2008 R2 is for Hyper-V only.",
     signature: &[
         Param::new("Storage", Kind::List(&Names::ClusterDisk.kind()), "The disks, which move with the role.")
-            .at(0)
             .required(),
         Param::new("Name", Kind::Text, "The role's name. The default is the cluster's name followed by FS.")
-            .at(1),
+            .at(0),
         ADDRESS,
         CLUSTER_INPUT,
         WAIT,

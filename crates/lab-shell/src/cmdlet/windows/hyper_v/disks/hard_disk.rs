@@ -26,7 +26,7 @@ const CONTROLLER: Param = Param::new("VMDriveController", Kind::Any, "A controll
 pub(crate) const GET: Cmdlet = Cmdlet {
     name: "Get-VMHardDiskDrive",
     synopsis: "Lists a VM's virtual disks and pass-through disks.",
-    signature: &[VM, VM_OBJECT, TYPE.at(1), NUMBER.at(2), LOCATION.at(3), CHECKPOINT, CONTROLLER, VM_HOST],
+    signature: &[VM, VM_OBJECT, TYPE, NUMBER, LOCATION, CHECKPOINT, CONTROLLER, VM_HOST],
     input: Input::Each,
     examples: &[Example {
         script: "Use-LabPreset two-node-csv -Seed 1\nGet-VMHardDiskDrive SQL1 -ComputerName HV1",
@@ -208,7 +208,7 @@ pub(crate) const REMOVE_HARD_DISK_DRIVE: Cmdlet = Cmdlet {
         NUMBER.at(2),
         LOCATION.at(3),
         DISK.lab_only(&["DiskNumber"], "Pipe the drive in from Get-VMHardDiskDrive."),
-        PATH.lab_only(&["Path"], "Pipe the drive in from Get-VMHardDiskDrive."),
+        PATH.named().lab_only(&["Path"], "Pipe the drive in from Get-VMHardDiskDrive."),
         VM_HOST,
     ],
     input: Input::Each,

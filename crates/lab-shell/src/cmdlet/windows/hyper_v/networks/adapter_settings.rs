@@ -24,7 +24,7 @@ pub(super) const DYNAMIC_MAC: Param =
 pub(super) const SETTINGS: Settings = settings!(
     [
         OF_VM.single_in_windows(),
-        NAMES.single_in_windows(),
+        NAMES.named().single_in_windows(),
         ANY_ADAPTER,
         MANAGEMENT_OS.not_with(&["VMName", "VM", "NotMonitoredInCluster"]),
         bandwidth::WEIGHT,

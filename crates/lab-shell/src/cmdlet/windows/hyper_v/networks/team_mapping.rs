@@ -21,7 +21,7 @@ pub(crate) const GET: Cmdlet = Cmdlet {
     synopsis: "Lists the virtual adapters that are mapped to a member of their team.",
     signature: &[
         OF_VM.single_in_windows(),
-        NAMES.single_in_windows(),
+        NAMES.named().single_in_windows(),
         ANY_ADAPTER,
         MANAGEMENT_OS,
         HOST_SWITCH,
@@ -41,7 +41,7 @@ pub(crate) const SET: Cmdlet = Cmdlet {
     synopsis: "Maps a host's virtual adapter to one team member, for as long as that member has a link.",
     signature: &[
         OF_VM.single_in_windows(),
-        NAMES,
+        NAMES.named(),
         MEMBER,
         ANY_ADAPTER,
         MANAGEMENT_OS,
@@ -64,7 +64,7 @@ pub(crate) const REMOVE: Cmdlet = Cmdlet {
     synopsis: "Lets the team choose the member for a virtual adapter again.",
     signature: &[
         OF_VM.single_in_windows(),
-        NAMES.single_in_windows(),
+        NAMES.named().single_in_windows(),
         MAPPINGS,
         MANAGEMENT_OS,
         HOST_SWITCH,

@@ -142,7 +142,7 @@ pub(crate) const RENAME: Cmdlet = Cmdlet {
 pub(crate) const REMOVE: Cmdlet = Cmdlet {
     name: "Remove-VMNetworkAdapter",
     synopsis: "Removes adapters from a VM without a guest, or from the host.",
-    signature: &[OF_VM, NAMES.single_in_windows(), ANY_ADAPTER, MANAGEMENT_OS, HOST_SWITCH, VM_HOST],
+    signature: &[OF_VM, NAMES.named().single_in_windows(), ANY_ADAPTER, MANAGEMENT_OS, HOST_SWITCH, VM_HOST],
     input: Input::Each,
     changes: true,
     examples: &[Example {

@@ -37,7 +37,7 @@ pub(super) const START: Cmdlet = Cmdlet {
         .alias(&["VMRecoveryCheckpoint"])
         .from_pipe(Pipe::Type(&["VMSnapshot"])),
         VM_OBJECT,
-        RELATIONSHIP,
+        RELATIONSHIP.lab_only(&["ReplicationRelationshipType"], "Run it on the server that has the replica."),
         PASSTHRU,
         VM_HOST,
     ],

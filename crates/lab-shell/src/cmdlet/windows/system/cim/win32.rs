@@ -6,7 +6,6 @@ use lab_world::command::Edition;
 
 use super::schema::{Class, Namespace, Sources};
 use crate::calendar::date;
-use crate::cmdlet::event_log::boot_watch;
 use crate::cmdlet::invocation::block_output;
 use crate::cmdlet::prelude::*;
 use crate::cmdlet::windows::cluster::nt_version;
@@ -21,6 +20,7 @@ use crate::cmdlet::windows::system::program::entered_host;
 use crate::cmdlet::windows::system::service::installed_services;
 use crate::cmdlet::windows::system::{counter, registry};
 use crate::value::TimeSpan;
+use crate::windows_view::logs::Uptime;
 
 pub(super) const CIMV2: Namespace = Namespace {
     name: r"root\cimv2",
@@ -237,8 +237,9 @@ fn operating_system(session: &Session, host: HostId) -> Sources {
     let last = |is_it: &dyn Fn(&Record<Event>) -> bool| {
         date(session.log().iter().rev().find(|it| is_it(it)).map_or(SimTime::ZERO, |it| it.time))
     };
-    let (is_added, is_boot) =
-        (|it: &Record<Event>| it.event == Event::HostAdded(host), boot_watch(session, host));
+    let uptime = Uptime::new(session);
+    let is_added = |it: &Record<Event>| it.event == Event::HostAdded(host);
+    let is_boot = |it: &Record<Event>| uptime.booted(it) == Some(host);
     let (build, (major, minor)) =
         (lab_cluster::host_rules(machine.version).build, nt_version(machine.version));
     // While there were service packs, each raised the last digit of the build.

@@ -1,15 +1,12 @@
 //! `Get-WinEvent` and `Get-EventLog`: the event logs of a machine.
 
-mod entries;
 mod query;
 pub(crate) mod record;
-mod values;
 
 use super::condition::Condition;
 use crate::calendar::date;
 use crate::cmdlet::prelude::*;
 use crate::cmdlet::windows::common::COMPUTER;
-pub(crate) use entries::{boot_watch, is_writer, power_watch};
 pub(crate) use record::{call_method, computer};
 
 const TEXTS: Kind = Kind::List(&Kind::Text);
@@ -17,9 +14,9 @@ const MANY: Kind = Kind::IntIn(1, u32::MAX as i64);
 
 pub(super) const GET: Cmdlet = Cmdlet {
     name: "Get-WinEvent",
-    synopsis: "Shows what a computer has logged about the cluster and Hyper-V, newest first. The event IDs match Windows, but the messages are the lab's own.",
+    synopsis: "Shows what a computer has logged about the cluster and Hyper-V, newest first. Each message has the first sentences of the one on Windows.",
     notes: &[
-        "The lab logs cluster and Hyper-V events, and the starts and stops of each computer and its cluster service. Event values are in Properties and, for a few events, in ToXml().",
+        "The lab logs cluster and Hyper-V events, lost links and storage paths, and the starts and stops of each computer and its cluster service. Event values are in Properties and, for a few events, in ToXml().",
         "Other logs, providers and IDs are reported as gaps, and so are Keywords, UserID and .evtx files.",
     ],
     signature: &[
@@ -119,7 +116,7 @@ fn list(run: &mut Invocation<'_>, host: HostId) -> Result<(), ErrorRecord> {
     let (logs, providers) = (run.items("ListLog"), run.items("ListProvider"));
     for log in query::logs(run, &logs)? {
         query::warn_of_routine_events(run, &Condition::one_of("Channel", vec![log.clone()]))?;
-        let newest = all.iter().find(|entry| Some(entry.log) == log.as_str());
+        let newest = all.iter().find(|entry| Some(entry.source.log) == log.as_str());
         let object = Object::new("EventLogConfiguration")
             .with("RecordCount", newest.map_or(0, |entry| entry.index))
             .with("LogName", log)
@@ -138,7 +135,7 @@ fn classic_events(run: &mut Invocation<'_>, host: HostId) -> Result<(), ErrorRec
         query::of_parameters(run, &["LogName", "InstanceId", "Source", "Index", "After", "Before"])?;
     let (types, pattern) = (run.texts("EntryType"), run.text("Message").unwrap_or("*").to_owned());
     if pattern != "*" {
-        run.gap(record::OWN_WORDS.what, record::OWN_WORDS.hint);
+        run.gap(record::SHORT_MESSAGE.what, record::SHORT_MESSAGE.hint);
     }
     if types.is_empty() || types.iter().any(|it| it == "Information") {
         query::warn_of_routine_events(run, &condition)?;

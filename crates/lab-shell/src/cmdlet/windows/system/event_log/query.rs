@@ -3,22 +3,18 @@
 use lab_kernel::SimTime;
 use lab_script::dotnet::Type;
 
-use super::entries::{Entry, LOGS, PROVIDERS, SERVICES, entries, in_use, is_logged};
-use super::values::{names, values};
 use crate::calendar::{date, to_date};
 use crate::cmdlet::prelude::*;
 use crate::cmdlet::windows::system::arguments::{hashtable_entries, missing_argument, not_modelled};
 use crate::cmdlet::windows::system::condition::{AT_LEAST, AT_MOST, Condition};
 use crate::lab::{invalid_value, to_u32};
+use crate::windows_view::logs::source::{LOGS, PROVIDERS, SERVICES, in_use};
+use crate::windows_view::logs::{Entry, entries, is_logged, value_names};
 
 const FILTERS: &str = "Filter by log, provider, id, level, time or data.";
 
 /// Some of the logs of Windows in which the lab writes nothing. A pattern that fits one of them misses events.
-const EMPTY_LOGS: [&str; 3] = [
-    "Application",
-    "Microsoft-Windows-FailoverClustering/Diagnostic",
-    "Microsoft-Windows-Hyper-V-Worker-Admin",
-];
+const EMPTY_LOGS: [&str; 2] = ["Application", "Microsoft-Windows-FailoverClustering/Diagnostic"];
 
 /// The condition of these parameters of a cmdlet.
 pub(super) fn of_parameters(run: &mut Invocation<'_>, params: &[&str]) -> Result<Condition, ErrorRecord> {
@@ -109,13 +105,7 @@ pub(super) fn logs(run: &mut Invocation<'_>, patterns: &[Value]) -> Result<Vec<V
 }
 
 pub(super) fn providers(run: &mut Invocation<'_>, patterns: &[Value]) -> Result<Vec<Value>, ErrorRecord> {
-    matching_names(
-        run,
-        patterns,
-        "The lab logs no events from",
-        PROVIDERS,
-        &["Microsoft-Windows-Hyper-V-Worker"],
-    )
+    matching_names(run, patterns, "The lab logs no events from", PROVIDERS, &[])
 }
 
 /// The names that fit any of the patterns. It is a gap if a pattern fits a silent name, or no name at all.
@@ -166,7 +156,7 @@ pub(super) fn select(
     }
     let asks =
         |field, value: &str| condition.wanted(field).iter().any(|it| same_name(&it.to_string(), value));
-    if asks("EventID", "7036") || asks("@Name", SERVICES) {
+    if asks("EventID", "7036") || asks("@Name", SERVICES.provider) {
         run.gap(
             "The lab logs service starts and stops only for the Cluster Service.",
             "Get-Service shows the state of the others.",
@@ -176,7 +166,7 @@ pub(super) fn select(
     let session = run.session().clone();
     run.charge(session.log().len() / 4)?;
     let mut found = Vec::new();
-    for entry in entries(&session, host) {
+    for entry in entries(&session, &[host]).into_iter().rev() {
         let fields = |name: &str| field(session.world(), session.now(), host, &entry, name);
         for (_, id, what, is_asked) in left_out.into_iter().filter(|it| it.0 == entry.id) {
             let missing = |name: &str| if name == "EventID" { vec![id.into()] } else { fields(name) };
@@ -224,22 +214,22 @@ pub(super) fn warn_of_routine_events(
 
 fn field(world: &World, now: SimTime, host: HostId, entry: &Entry, name: &str) -> Vec<Value> {
     let named = |name: &str| {
-        let names = names(entry.id);
+        let names = value_names(entry.id);
         match names.iter().position(|known| same_name(known, name)) {
-            Some(at) => vec![values(world, entry).swap_remove(at).into()],
+            Some(at) => vec![entry.values(world).swap_remove(at).into()],
             None => vec![Value::Null; usize::from(names.is_empty())],
         }
     };
     vec![match name {
-        "Channel" => entry.log.into(),
-        "@Name" => entry.provider.into(),
+        "Channel" => entry.source.log.into(),
+        "@Name" => entry.source.provider.into(),
         "EventID" => entry.id.into(),
-        "Level" => entry.level().0.into(),
+        "Level" => entry.level_number().into(),
         "EventRecordID" => entry.index.into(),
         "@SystemTime" => date(entry.time),
         "timediff" => now.since(entry.time).as_millis().into(),
         "Computer" => super::record::computer(world, host).into(),
-        "Data" => match values(world, entry) {
+        "Data" => match entry.values(world) {
             all if all.is_empty() => Value::Null,
             all => return all.into_iter().map(Value::from).collect(),
         },

@@ -3,27 +3,27 @@
 use lab_script::dotnet::Call;
 use lab_text::html::escape;
 
-use super::entries::{Entry, VMMS};
-use super::values::{names, values};
 use crate::calendar::{date, date_time};
 use crate::cmdlet::prelude::*;
 use crate::cmdlet::windows::system::arguments::not_modelled;
 use crate::error::Ends;
 use crate::value::TimeSpan;
+use crate::windows_view::logs::source::VMMS;
+use crate::windows_view::logs::{Entry, value_names};
 
 /// The handle of an event's object: its XML, if the lab knows all that belongs there.
 struct Xml(Option<String>);
 
 pub(super) fn record(world: &World, host: HostId, entry: &Entry) -> Object {
-    let (values, (level, word)) = (values(world, entry), entry.level());
+    let (values, level, word) = (entry.values(world), entry.level_number(), entry.level_name());
     let object = Object::new("EventLogRecord")
         .with("TimeCreated", date(entry.time))
         .with("Id", entry.id)
         .with("LevelDisplayName", word)
         .with("Message", entry.message(world))
         .with("Level", level)
-        .with("LogName", entry.log)
-        .with("ProviderName", entry.provider)
+        .with("LogName", entry.source.log)
+        .with("ProviderName", entry.source.provider)
         .with("RecordId", entry.index)
         .with("MachineName", computer(world, host))
         .live(Xml(xml(world, host, entry, &values)));
@@ -46,12 +46,12 @@ pub(super) fn classic(world: &World, host: HostId, entry: &Entry) -> Object {
         .with("Index", entry.index)
         .with("TimeGenerated", date(entry.time))
         // The old interface knows no level above Error.
-        .with("EntryType", entry.level().1.replace("Critical", "Error"))
-        .with("Source", entry.provider)
+        .with("EntryType", entry.level_name().replace("Critical", "Error"))
+        .with("Source", entry.source.provider)
         .with("InstanceId", entry.id)
         .with("Message", entry.message(world))
         .with("MachineName", computer(world, host));
-    match values(world, entry).into_iter().map(|value| value.map(Value::from)).collect::<Option<Vec<_>>>() {
+    match entry.values(world).into_iter().map(|value| value.map(Value::from)).collect::<Option<Vec<_>>>() {
         Some(all) if !all.is_empty() => object.with("ReplacementStrings", Value::partial_list(all)),
         _ => object,
     }
@@ -68,7 +68,7 @@ pub(crate) fn computer(world: &World, host: HostId) -> String {
 }
 
 fn xml(world: &World, host: HostId, entry: &Entry, values: &[Option<String>]) -> Option<String> {
-    let (names, is_of_hyper_v, mut data) = (names(entry.id), entry.provider == VMMS, String::new());
+    let (names, is_of_hyper_v, mut data) = (value_names(entry.id), entry.source == VMMS, String::new());
     names.first()?;
     for (name, value) in names.into_iter().zip(values) {
         let value = escape(value.as_ref()?);
@@ -90,21 +90,21 @@ fn xml(world: &World, host: HostId, entry: &Entry, values: &[Option<String>]) ->
          <EventID>{}</EventID><Level>{}</Level>\
          <TimeCreated SystemTime='{year}-{month:02}-{day:02}T{hour:02}:{minute:02}:{second:02}.{:07}00Z'/>\
          <EventRecordID>{}</EventRecordID><Channel>{}</Channel><Computer>{}</Computer></System>{open}{data}{close}</Event>",
-        entry.provider,
+        entry.source.provider,
         entry.id,
-        entry.level().0,
+        entry.level_number(),
         time.0 % TimeSpan::SECOND,
         entry.index,
-        entry.log,
+        entry.source.log,
         escape(&computer(world, host)),
     ))
 }
 
-/// Only the change of a service's state has the words of Windows.
-pub(crate) const OWN_WORDS: Difference = Difference::new(
+/// Only the change of a service's state has the whole message of Windows.
+pub(crate) const SHORT_MESSAGE: Difference = Difference::new(
     &["Message"],
-    "The Message of an event is in the lab's own words.",
-    "A pattern for Windows' wording may not match it. The event's Id is the same as on Windows.",
+    "The Message of an event has only the first sentences of the one on Windows.",
+    "A pattern for a later sentence does not match it. The event's Id is the same as on Windows.",
 )
 .when(|_, event, _| !matches!(event.get("Id").or(event.get("InstanceId")), Some(Value::Int(7_036))));
 
