@@ -48,9 +48,9 @@ pub(crate) fn select_object(tab: &Tab, key: &str) {
     open_tab(tab, panel.trim_start_matches("panel-"));
 }
 
-/// Opens every folded list of the selected object.
+/// Opens the folded lists of the selected object, except that of unavailable actions, whose remedies repeat other buttons.
 pub(crate) fn unfold_details(tab: &Tab) {
-    tab.evaluate("document.querySelectorAll('.part-side details').forEach((it) => (it.open = true))");
+    tab.evaluate("document.querySelectorAll('.part-side details').forEach((it) => (it.open = !it.textContent.startsWith('Unavailable')))");
 }
 
 /// Shows the tree of all objects, or hides it again.
