@@ -105,11 +105,11 @@ const ROWS: [Row; 14] = [
     },
     Row {
         panel: "lists",
-        empty: "there is no cluster yet",
+        empty: "This lab has no cluster yet",
         typical: "SQL1",
         large: "VM1",
         change: lose_hv2,
-        changed: "SQL1RunningHV1",
+        changed: "SQL1RunningVirtual MachineHV1",
     },
     Row {
         panel: "storage",

@@ -7,7 +7,7 @@ use lab_web::state::store::Store;
 use lab_world::Command;
 use wasm_bindgen::JsCast;
 use wasm_bindgen_test::wasm_bindgen_test;
-use web_sys::{Event, EventInit, HtmlInputElement, HtmlSelectElement};
+use web_sys::{Event, EventInit, HtmlInputElement};
 
 use super::wait::{says, settle, until};
 use super::{all, one, show};
@@ -56,11 +56,9 @@ async fn a_long_list_renders_only_visible_rows_and_can_be_filtered() {
     words.set_value("n16");
     dispatch_input_event(&words, "input").await;
     wait_for_row_count(&root, 13).await;
-    words.set_value("");
-    dispatch_input_event(&words, "input").await;
-    let list: HtmlSelectElement = one(&root, "select").unchecked_into();
-    list.set_value("nodes");
-    dispatch_input_event(&list, "change").await;
+    // The second branch of the tree is Nodes.
+    one(&root, "button.is-branch + button.is-branch").click();
+    settle().await;
     wait_for_row_count(&root, 17).await;
     let host = lab.read(|lab| lab.session.world().hosts.ids().next()).expect("there are 16");
     lab.write(|lab| {
@@ -68,7 +66,7 @@ async fn a_long_list_renders_only_visible_rows_and_can_be_filtered() {
         lab.session.advance_by(SimDuration::from_secs(30));
     });
     until("the host is lost", || {
-        root.text_content().is_some_and(|text| text.contains("isolated") || text.contains("down"))
+        root.text_content().is_some_and(|text| text.contains("Isolated") || text.contains("Down"))
     })
     .await;
 }
@@ -77,7 +75,7 @@ async fn a_long_list_renders_only_visible_rows_and_can_be_filtered() {
 async fn list_and_picture_of_an_empty_lab_show_instructions() {
     let lab = Store::new(Lab::open(&Route::Build).expect("it opens"));
     let root = show("lists", &lab).await;
-    says(&root, "there is no cluster yet").await;
+    says(&root, "This lab has no cluster yet").await;
     let root = show("datacenter", &lab).await;
     says(&root, "The rack is empty").await;
 }
