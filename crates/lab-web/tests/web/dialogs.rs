@@ -76,7 +76,7 @@ fn expected_text(dialog: &Dialog) -> &'static str {
         Dialog::Chooser => "Start this cluster",
         Dialog::Share(..) => "short enough for a projected QR code",
         Dialog::Why(_) => "Why?",
-        Dialog::Palette => "Show: Datacenter",
+        Dialog::Palette => "Show: Picture",
         Dialog::Menu(..) => "Available actions",
         Dialog::Export => "Events as CSV",
         Dialog::Arrange => "Reset the layout",
