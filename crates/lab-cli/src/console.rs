@@ -21,7 +21,7 @@ use crate::{colour, interrupt};
 const SLICE: Duration = Duration::from_millis(200);
 
 /// Where a script starts.
-#[derive(Debug, PartialEq, Eq)]
+#[derive(Debug, Default, PartialEq, Eq)]
 pub(crate) struct Setup {
     /// The arguments of Use-LabPreset.
     pub(crate) preset: Option<String>,

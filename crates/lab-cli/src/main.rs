@@ -9,6 +9,7 @@ mod console;
 mod explore;
 mod folder;
 mod import;
+mod incident;
 mod input;
 mod interrupt;
 mod lesson;
@@ -89,6 +90,7 @@ fn execute(command: Command) -> Result<(), Error> {
         Command::Merge { shards, json } => merge::merge(&shards, json),
         Command::TestLessons(files) => lesson::test(&files),
         Command::ListLessons => lesson::list(),
+        Command::Incident(order) => incident::run(order),
         Command::Pack(order) => pack::pack(order),
         Command::Mark(request) => mark::mark(&request),
         Command::Import { files, format, incident } => import::import(&files, &format, incident),

@@ -32,6 +32,7 @@ pub(crate) enum Sheet {
     Class,
     Details,
     Ideas,
+    Readiness,
 }
 
 type Rows = Vec<Vec<String>>;
@@ -120,7 +121,7 @@ fn overwrite_error(input: &Input) -> Error {
 
 impl Request {
     fn shows_notes(&self) -> bool {
-        !matches!((self.sheet, self.csv), (Some(Sheet::Ideas), _) | (Some(Sheet::Class), Some(_)))
+        !matches!((self.sheet, self.csv), (Some(Sheet::Ideas | Sheet::Readiness), _) | (Some(Sheet::Class), Some(_)))
     }
 
     fn would_overwrite(&self, input: &Input) -> bool {
@@ -133,6 +134,7 @@ impl Request {
             Sheet::Class => table.class_sheet(),
             Sheet::Details => table.details_sheet(),
             Sheet::Ideas => table.ideas_sheet(),
+            Sheet::Readiness => table.readiness_sheet(),
         };
         let rows = |which| {
             let sheet = sheet(which);
@@ -141,7 +143,10 @@ impl Request {
         match (self.csv, self.sheet) {
             (Some(separator), which) => mark::csv(&sheet(which.unwrap_or(Sheet::Details)), separator),
             (None, Some(Sheet::Details)) => align_columns(&notes_last(rows(Sheet::Details))),
-            (None, Some(Sheet::Ideas)) => align_columns(&rows(Sheet::Ideas)),
+            (None, Some(which @ (Sheet::Ideas | Sheet::Readiness))) => align_columns(&rows(which)),
+            (None, None) if table.has_incidents() => {
+                format!("{}\n{}", align_columns(&rows(Sheet::Readiness)), overview(table, rows(Sheet::Class)))
+            }
             (None, None) if table.lessons.len() <= 1 => {
                 let list = notes_last(without_source(rows(Sheet::Details)));
                 align_columns(&list) + &wrong_idea_of_only_lesson(table)

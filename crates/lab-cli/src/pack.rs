@@ -150,11 +150,11 @@ fn refuse_overwriting_input(order: &Order, input: &Input) -> Result<(), Error> {
     Ok(())
 }
 
-fn write(out: &Path, name: &str, bytes: &[u8]) -> Result<(), Error> {
+pub(crate) fn write(out: &Path, name: &str, bytes: &[u8]) -> Result<(), Error> {
     output::stdout(&format!("{}\n", out_file::write_into(out, name, bytes)?.display()))
 }
 
-fn no_lab(files: &[Output]) -> Error {
+pub(crate) fn no_lab(files: &[Output]) -> Error {
     let names: Vec<&str> = files.iter().map(|file| file.name()).collect();
     Error::Other(format!(
         "{} {} not written, because the lab itself was not found. Take wolfpack.html from a release or your site, or run `cargo xtask build`, and name that file with --lab.",
@@ -163,17 +163,21 @@ fn no_lab(files: &[Output]) -> Error {
     ))
 }
 
-/// The text of the lab that was named, or else of the one in this program, or else of the nearest one.
 fn find_lab(order: &Order) -> Result<Option<String>, Error> {
-    if order.lab.is_none()
+    let nearest = (order.lab.is_none() && site::embedded_lab()?.is_none()).then(nearest_lab).flatten();
+    order.lab.iter().chain(&nearest.map(Input::File)).try_for_each(|it| refuse_overwriting_input(order, it))?;
+    lab_text(order.lab.as_ref())
+}
+
+/// The text of the lab that was named, or else of the one in this program, or else of the nearest one.
+pub(crate) fn lab_text(named: Option<&Input>) -> Result<Option<String>, Error> {
+    if named.is_none()
         && let Some(lab) = site::embedded_lab()?
     {
         return Ok(Some(lab));
     }
     let nearest = nearest_lab().map(Input::File);
-    let Some(file) = order.lab.as_ref().or(nearest.as_ref()) else { return Ok(None) };
-    refuse_overwriting_input(order, file)?;
-    Ok(Some(file.read()?.text))
+    named.or(nearest.as_ref()).map(|file| Ok(file.read()?.text)).transpose()
 }
 
 /// Looks for the lab next to the program, in a site beside it, and in the source tree that built it.

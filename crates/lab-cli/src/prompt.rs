@@ -4,6 +4,7 @@ use std::io::{self, IsTerminal};
 use std::path::PathBuf;
 use std::{env, fs};
 
+use lab_session::Session;
 use lab_shell::Item;
 use rustyline::completion::Completer;
 use rustyline::error::ReadlineError;
@@ -15,6 +16,7 @@ use rustyline::{Behavior, CompletionType, Config, Context, Editor, Helper};
 
 use crate::answers::{self, Answers};
 use crate::console::{self, Console, Setup};
+use crate::input::NamedText;
 use crate::output::{self, Error};
 use crate::{colour, interrupt, script};
 
@@ -22,11 +24,25 @@ const HISTORY_ENTRIES: usize = 2_000;
 
 /// Runs what is typed, until `exit` or the end of the input.
 pub(crate) fn prompt(setup: &Setup, seed: u64) -> Result<(), Error> {
-    let console = setup.open(seed)?;
-    let mut prompt =
-        Prompt { console, setup, unsaved: Vec::new(), objection: None, has_dropped_changes: false };
-    let exit_code = if io::stdin().is_terminal() { prompt.run_interactive()? } else { prompt.run_piped()? };
-    script::exit(exit_code)
+    let mut greeting = String::new();
+    if !setup.has_lab() {
+        greeting += "The lab is empty. For a cluster, type: Use-LabPreset two-node-csv -Era 2022\n";
+    }
+    script::exit(Prompt::new(setup.open(seed)?, setup).run(&greeting)?.0)
+}
+
+/// Runs a script in a console that is ready, or else what is typed. Returns the lab as it is left.
+pub(crate) fn work_on(
+    console: Console,
+    setup: &Setup,
+    script: Option<&NamedText>,
+    greeting: &str,
+) -> Result<Session, Error> {
+    let mut prompt = Prompt::new(console, setup);
+    let Some(NamedText { name, text }) = script else { return Ok(prompt.run(greeting)?.1) };
+    prompt.console.shell.parse(text).map_err(|error| Error::Script { file: name.clone(), error: error.into() })?;
+    prompt.enter(text)?;
+    Ok(prompt.console.session)
 }
 
 struct Prompt<'a> {
@@ -41,8 +57,22 @@ struct Prompt<'a> {
     has_dropped_changes: bool,
 }
 
-impl Prompt<'_> {
-    fn run_interactive(self) -> Result<i64, Error> {
+impl<'a> Prompt<'a> {
+    fn new(console: Console, setup: &'a Setup) -> Self {
+        Self { console, setup, unsaved: Vec::new(), objection: None, has_dropped_changes: false }
+    }
+
+    /// Returns the exit code and the lab.
+    fn run(mut self, greeting: &str) -> Result<(i64, Session), Error> {
+        if !io::stdin().is_terminal() {
+            return Ok((self.run_piped()?, self.console.session));
+        }
+        output::stderr("Tab completes, Get-Help explains a command, and Ctrl+D or `exit` quits.\n");
+        output::stderr(greeting);
+        self.run_interactive()
+    }
+
+    fn run_interactive(self) -> Result<(i64, Session), Error> {
         let unusable = |error: ReadlineError| Error::Other(format!("the terminal cannot be used: {error}"));
         let config = Config::builder().completion_type(CompletionType::List).behavior(Behavior::PreferTerm);
         let config = config.history_ignore_space(true).max_history_size(HISTORY_ENTRIES).map_err(unusable)?;
@@ -53,14 +83,16 @@ impl Prompt<'_> {
             editor.load_history(file).ok();
         }
         interrupt::catch();
-        self.greet();
         let mut sign = self.sign();
         editor.set_helper(Some(self));
         loop {
             let text = match editor.readline(&sign) {
                 Ok(text) => text,
                 Err(ReadlineError::Interrupted) => continue,
-                Err(ReadlineError::Eof) => return Ok(editor.helper().expect("it was set above").status(0)),
+                Err(ReadlineError::Eof) => {
+                    let prompt = editor.helper().expect("it was set above");
+                    return Ok((prompt.status(0), prompt.console.session.clone()));
+                }
                 Err(error) => return Err(unusable(error)),
             };
             editor.add_history_entry(&text).ok();
@@ -75,7 +107,7 @@ impl Prompt<'_> {
             prompt.objection = None;
             prompt.console.begin_script();
             if let Some(exit_code) = prompt.enter(&text)? {
-                return Ok(exit_code);
+                return Ok((exit_code, prompt.console.session.clone()));
             }
             sign = prompt.sign();
         }
@@ -97,13 +129,6 @@ impl Prompt<'_> {
     /// The exit status of the program, which is not 0 if the disk lacks a change.
     fn status(&self, exit_code: i64) -> i64 {
         if exit_code == 0 { self.has_dropped_changes.into() } else { exit_code }
-    }
-
-    fn greet(&self) {
-        output::stderr("Tab completes, Get-Help explains a command, and Ctrl+D or `exit` quits.\n");
-        if !self.setup.has_lab() {
-            output::stderr("The lab is empty. For a cluster, type: Use-LabPreset two-node-csv -Era 2022\n");
-        }
     }
 
     /// As in Windows PowerShell: `[HV1]: PS C:\Work> `.

@@ -4,11 +4,13 @@
 //! progress through it, and a [`Card`] is that learner's current view.
 //!
 //! `format` reads a lesson file, `judge` runs an attempt and its checks, and `saved` stores an attempt as a link.
+//! [`incident`] plays the lessons that stand for a night on call.
 
 pub mod chapters;
 pub mod course;
 pub mod exam;
 mod format;
+pub mod incident;
 mod judge;
 mod preview;
 mod saved;
@@ -19,6 +21,7 @@ mod short_address;
 mod tests;
 mod walkthrough;
 
+pub use format::document::{Document, Part};
 pub use format::lesson::{Hints, LAYERS, Lesson, LessonError, PANELS, Question, SolutionCost};
 pub use format::markup;
 pub use judge::attempt::Attempt;

@@ -17,6 +17,7 @@ use lab_session::Session;
 use lab_session::link::{LinkError, Part, lesson as link};
 use serde::{Deserialize, Serialize};
 
+use crate::incident::saved::Notes;
 use crate::judge::allowance::Edition;
 use crate::{Attempt, Lesson};
 
@@ -64,6 +65,8 @@ pub(crate) enum Extra {
     Outline(Vec<u8>),
     /// This step began in the [model lab](crate::judge::carry).
     ModelLab { step: u16 },
+    /// What a [`Night`](crate::incident::Night) holds beside its run.
+    Night(Notes),
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]

@@ -66,6 +66,8 @@ pub(crate) struct Lab {
     pub(crate) has_strict_properties: bool,
     /// See [`crate::Shell::set_blind`].
     pub(crate) is_blind: bool,
+    /// See [`crate::Shell::set_ticket`].
+    pub(crate) ticket: Option<crate::ticket::SharedTicket>,
 }
 
 impl Lab {
@@ -84,6 +86,7 @@ impl Lab {
             code_page: 437,
             has_strict_properties: false,
             is_blind: false,
+            ticket: None,
         }
     }
 

@@ -92,6 +92,8 @@ pub enum Names {
     Feature,
     /// Hosts, and the Windows in a running VM, which the lab simulates once a cmdlet addresses it.
     Computer,
+    /// What another team can be asked to check.
+    Task,
 }
 
 impl Names {
@@ -115,6 +117,7 @@ impl Names {
         Names::Branch,
         Names::Feature,
         Names::Computer,
+        Names::Task,
     ];
 
     /// A parameter that takes such a name.
@@ -382,6 +385,7 @@ fn names(session: &Session, kind: Names) -> Vec<String> {
         }
         Names::Csv => world.csvs.values().map(|csv| find::disk_name(world, csv.lun)).collect(),
         Names::Fault => fault::ALL.iter().map(|fault| fault.name.into()).collect(),
+        Names::Task => crate::teams::TASKS.iter().map(|task| task.name.into()).collect(),
         Names::FaultTarget => find::fault_target_names(world),
         Names::Preset => preset::names().map(Name::from).collect(),
         Names::Branch => session.branches().into_iter().map(|branch| branch.name.into()).collect(),

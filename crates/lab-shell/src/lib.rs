@@ -27,7 +27,8 @@ pub mod scenario;
 mod settings;
 pub mod shell;
 mod stored;
-
+pub mod teams;
+pub mod ticket;
 mod types;
 pub mod windows_view;
 

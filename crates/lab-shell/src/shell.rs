@@ -12,6 +12,7 @@ use lab_world::state::Power;
 
 use crate::cmdlet::{self, AnyCmdlet};
 use crate::host::Lab;
+use crate::ticket::SharedTicket;
 use crate::{ErrorRecord, IsOver, Item, Offer, RealFolder, ScriptParameter, Span, Value, lab, scenario};
 
 pub struct Shell {
@@ -20,7 +21,13 @@ pub struct Shell {
 }
 
 /// A snapshot of a console, taken before a script runs.
-pub struct Before(lab_script::Before, Option<Name>, cmdlet::windows::Kept);
+pub struct Before {
+    interpreter: lab_script::Before,
+    entered: Option<Name>,
+    kept: cmdlet::windows::Kept,
+    /// The number of requests in the ticket.
+    requests: usize,
+}
 
 impl Default for Shell {
     fn default() -> Self {
@@ -52,6 +59,11 @@ impl Shell {
     /// Offers only what Windows shows: errors lose the lab's advice, and the lab's own cmdlets are refused.
     pub fn set_blind(&mut self, is_blind: bool) {
         self.interpreter.host::<Lab>().is_blind = is_blind;
+    }
+
+    /// Opens the ticket of an incident, which its cmdlets then read and write.
+    pub fn set_ticket(&mut self, ticket: Option<SharedTicket>) {
+        self.interpreter.host::<Lab>().ticket = ticket;
     }
 
     pub fn set_step_limit(&mut self, steps: u64) {
@@ -175,16 +187,20 @@ impl Shell {
 
     /// A snapshot for [`Self::cancel`].
     pub fn before(&self) -> Before {
-        let kept = self.interpreter.host::<Lab>().kept.clone();
-        Before(self.interpreter.before(), self.entered.clone(), kept)
+        let lab = self.interpreter.host::<Lab>();
+        let (kept, requests) = (lab.kept.clone(), lab.ticket.as_ref().map_or(0, |it| it.borrow().requests.len()));
+        drop(lab);
+        Before { interpreter: self.interpreter.before(), entered: self.entered.clone(), kept, requests }
     }
 
-    /// Undoes what a script has done to the console: variables, functions, files, tasks, and the entered host.
+    /// Undoes what a script has done to the console: variables, functions, files, tasks, requests and the entered host.
     pub fn cancel(&mut self, before: Before) {
-        self.interpreter.cancel(before.0);
-        self.interpreter.host::<Lab>().callers.clear();
-        self.interpreter.host::<Lab>().kept = before.2;
-        self.entered = before.1;
+        self.interpreter.cancel(before.interpreter);
+        self.entered = before.entered;
+        let mut lab = self.interpreter.host::<Lab>();
+        lab.callers.clear();
+        lab.kept = before.kept;
+        lab.ticket.iter().for_each(|ticket| ticket.borrow_mut().requests.truncate(before.requests));
     }
 
     /// The first command or assignment in a script's text that may change the lab.

@@ -10,6 +10,7 @@ mod pack;
 mod paper;
 pub mod qr;
 mod scorm;
+mod shift;
 mod site;
 #[cfg(test)]
 mod tests;
@@ -17,6 +18,7 @@ mod worksheet;
 
 pub use hand_in::HandIn;
 pub use pack::{Output, Pack};
+pub use shift::ShiftPack;
 
 /// Turns a title into a file name without an extension.
 pub fn file_stem(words: &str) -> String {

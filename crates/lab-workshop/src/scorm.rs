@@ -15,62 +15,102 @@ use crate::pack::{Pack, Prepared};
 /// The longest title that the schema allows (IMS Content Packaging 1.1.2, `titleType`).
 const MOST_LETTERS: usize = 200;
 
-pub(crate) fn write(pack: &Pack, lab: &str) -> io::Result<Vec<u8>> {
+/// What a package says about itself.
+pub(crate) struct Package {
+    pub(crate) id: u32,
+    pub(crate) title: String,
+    pub(crate) items: Vec<Item>,
+    pub(crate) solution_cost: Option<SolutionCost>,
+}
+
+/// A lesson or an incident in the package's menu.
+pub(crate) struct Item {
+    pub(crate) id: u32,
+    pub(crate) title: String,
+    pub(crate) chapter: String,
+    pub(crate) points: u32,
+    /// Like an exam, it cannot be previewed or taken again.
+    pub(crate) is_single_try: bool,
+    /// One for each variant, from `#` on.
+    pub(crate) links: Vec<String>,
+}
+
+impl Package {
+    pub(crate) fn of(pack: &Pack) -> Self {
+        let item = |Prepared { member, links, .. }: &Prepared| Item {
+            id: if pack.set.is_some() { identifier(member) } else { 0 },
+            title: member.lesson.title.clone(),
+            chapter: member.lesson.chapter.clone(),
+            points: member.lesson.points(),
+            is_single_try: member.lesson.is_exam,
+            links: links.clone(),
+        };
+        Self {
+            id: pack.lessons.iter().map(|it| it.member.lesson.fingerprint()).fold(0, u32::wrapping_add),
+            title: pack.title().to_owned(),
+            items: pack.lessons.iter().map(item).collect(),
+            solution_cost: pack.set.as_ref().and_then(|set| set.solution_cost),
+        }
+    }
+}
+
+pub(crate) fn write(package: &Package, lab: &str) -> Result<Vec<u8>, String> {
+    zip(package, lab).map_err(|error| error.to_string())
+}
+
+fn zip(package: &Package, lab: &str) -> io::Result<Vec<u8>> {
     let mut zip = ZipWriter::new(Cursor::new(Vec::new()));
     let mut add = |name: &str, text: &str| {
         // The one large file is compressed already.
         zip.start_file(name, SimpleFileOptions::default().compression_method(CompressionMethod::STORE))?;
         zip.write_all(text.as_bytes())
     };
-    add("imsmanifest.xml", &manifest(pack))?;
-    add("index.html", &page(pack))?;
+    add("imsmanifest.xml", &manifest(package))?;
+    add("index.html", &page(package))?;
     add("scorm.js", include_str!("../files/scorm.js"))?;
     add("wolfpack.html", lab)?;
     Ok(zip.finish()?.into_inner())
 }
 
-fn manifest(pack: &Pack) -> String {
-    let fingerprints = pack.lessons.iter().map(|it| it.member.lesson.fingerprint());
+fn manifest(package: &Package) -> String {
     fill_template(
         include_str!("../files/imsmanifest.xml"),
-        &[("id", &fingerprints.fold(0, u32::wrapping_add).to_string()), ("title", &title(pack.title()))],
+        &[("id", &package.id.to_string()), ("title", &title(&package.title))],
     )
 }
 
-fn page(pack: &Pack) -> String {
-    let cost = pack.set.as_ref().and_then(|set| set.solution_cost);
-    let cost = SolutionCost::NAMES.into_iter().find(|(_, named)| Some(*named) == cost);
+fn page(package: &Package) -> String {
+    let cost = SolutionCost::NAMES.into_iter().find(|(_, named)| Some(*named) == package.solution_cost);
     fill_template(
         include_str!("../files/scorm.html"),
         &[
-            ("title", &title(pack.title())),
-            ("lessons", &menu(pack)),
+            ("title", &title(&package.title)),
+            ("lessons", &menu(&package.items)),
             ("switches", &cost.map(|(name, _)| format!("&amp;solution-cost={name}")).unwrap_or_default()),
         ],
     )
 }
 
 /// Neighbours of one chapter stand under its name.
-fn menu(pack: &Pack) -> String {
-    let group = |lessons: &[Prepared]| {
-        let options: String = lessons.iter().map(|lesson| option(pack, lesson)).collect();
-        match lessons[0].member.lesson.chapter.as_str() {
+fn menu(items: &[Item]) -> String {
+    let group = |items: &[Item]| {
+        let options: String = items.iter().map(option).collect();
+        match items[0].chapter.as_str() {
             "" => options,
             chapter => format!("<optgroup label=\"{}\">\n{options}</optgroup>\n", title(chapter)),
         }
     };
-    let groups = pack.lessons.chunk_by(|one, next| one.member.lesson.chapter == next.member.lesson.chapter);
-    groups.map(group).collect()
+    items.chunk_by(|one, next| one.chapter == next.chapter).map(group).collect()
 }
 
-fn option(pack: &Pack, Prepared { member, links, .. }: &Prepared) -> String {
+fn option(item: &Item) -> String {
     format!(
         "<option value=\"{:08x}\" data-points=\"{}\"{} data-links=\"{}\">{}</option>\n",
-        if pack.set.is_some() { identifier(member) } else { 0 },
-        member.lesson.points(),
-        if member.lesson.is_exam { " data-exam" } else { "" },
-        links.join(" "),
-        title(&member.lesson.title),
+        item.id,
+        item.points,
+        if item.is_single_try { " data-exam" } else { "" },
+        item.links.join(" "),
+        title(&item.title),
     )
 }
 

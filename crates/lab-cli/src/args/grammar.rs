@@ -16,8 +16,8 @@ use crate::import::LEVELS;
 use crate::mark::Sheet;
 
 pub(super) const COUNTS: [(&str, Counts); 2] = [("best", Counts::Best), ("last", Counts::Last)];
-pub(super) const SHEETS: [(&str, Sheet); 3] =
-    [("class", Sheet::Class), ("details", Sheet::Details), ("ideas", Sheet::Ideas)];
+pub(super) const SHEETS: [(&str, Sheet); 4] =
+    [("class", Sheet::Class), ("details", Sheet::Details), ("ideas", Sheet::Ideas), ("readiness", Sheet::Readiness)];
 
 pub(super) fn program() -> Command {
     let examples = "
@@ -34,6 +34,7 @@ pub(super) fn program() -> Command {
   wolfpack plan exports --out plan.html
   wolfpack import exports --report
   wolfpack import exports --script
+  wolfpack incident play 4711
   wolfpack lesson test my.lesson.md
   wolfpack lesson pack course --site https://lab.example/ --out class
   wolfpack lesson pack course --files scorm --lab wolfpack.html --out class
@@ -67,6 +68,7 @@ own with `exit`.";
             open(),
             import(),
             plan(),
+            super::incident::grammar(),
             lesson(),
             mark(),
         ])
@@ -339,7 +341,7 @@ fn mark() -> Command {
     let examples = "
   wolfpack mark course submissions.zip
   wolfpack mark my.lesson.md hand-ins --count last --out marks.csv";
-    let table = "The table to print: one row per learner, one row per learner and lesson, or common mistakes";
+    let table = "The table to print: one row per learner, one row per learner and lesson, common mistakes, or readiness by symptom";
     command("mark", "Replay hand-ins, and print the marks", examples)
         .args([
             positional("lesson", "LESSON", "A lesson file, a set, an exam, or a name from `lesson list`")
@@ -372,7 +374,7 @@ fn shell_completions() -> Command {
         .arg(shell.required(true))
 }
 
-fn command(name: &'static str, about: &'static str, examples: &str) -> Command {
+pub(super) fn command(name: &'static str, about: &'static str, examples: &str) -> Command {
     let styles = Styles::default();
     let heading = styles.get_header();
     Command::new(name).about(about).after_help(format!("{heading}Examples:{heading:#}{examples}"))
@@ -419,7 +421,7 @@ fn setup_options() -> [Arg; 7] {
 }
 
 /// The options that start a script or the console in a described or imported cluster, or change a preset's hardware.
-fn own_cluster() -> impl Iterator<Item = Arg> {
+pub(super) fn own_cluster() -> impl Iterator<Item = Arg> {
     let import = path_option("import", "FILE", "Start in the cluster of this export; may be repeated")
         .action(ArgAction::Append);
     let files = [import, cluster().requires("import")].map(|arg| arg.help_heading(cluster_options::HEADING));
@@ -464,7 +466,7 @@ fn separators() -> [Arg; 2] {
     ]
 }
 
-fn flag(name: &'static str, help: &'static str) -> Arg {
+pub(super) fn flag(name: &'static str, help: &'static str) -> Arg {
     Arg::new(name).long(name).help(help).action(ArgAction::SetTrue)
 }
 
@@ -472,12 +474,12 @@ pub(super) fn option(name: &'static str, value: &'static str, help: &'static str
     Arg::new(name).long(name).value_name(value).help(help).action(ArgAction::Set).allow_hyphen_values(true)
 }
 
-fn path_option(name: &'static str, value: &'static str, help: &'static str) -> Arg {
+pub(super) fn path_option(name: &'static str, value: &'static str, help: &'static str) -> Arg {
     option(name, value, help).value_parser(value_parser!(OsString)).value_hint(ValueHint::FilePath)
 }
 
 /// An argument without a name, which may be a path.
-fn positional(id: &'static str, value: &'static str, help: &'static str) -> Arg {
+pub(super) fn positional(id: &'static str, value: &'static str, help: &'static str) -> Arg {
     Arg::new(id)
         .value_name(value)
         .help(help)
@@ -485,7 +487,7 @@ fn positional(id: &'static str, value: &'static str, help: &'static str) -> Arg 
         .value_hint(ValueHint::AnyPath)
 }
 
-fn positional_list(id: &'static str, value: &'static str, help: &'static str) -> Arg {
+pub(super) fn positional_list(id: &'static str, value: &'static str, help: &'static str) -> Arg {
     positional(id, value, help).action(ArgAction::Append)
 }
 

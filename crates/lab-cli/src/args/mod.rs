@@ -2,6 +2,7 @@
 
 mod cluster_options;
 mod grammar;
+mod incident;
 mod mistake;
 mod script_words;
 #[cfg(test)]
@@ -55,6 +56,7 @@ pub(crate) enum Command {
     Plan(Box<plan::Order>),
     TestLessons(Vec<Input>),
     ListLessons,
+    Incident(crate::incident::Order),
     Pack(pack::Order),
     Mark(mark::Request),
     Merge {
@@ -87,6 +89,7 @@ impl Command {
             | Self::Console { .. }
             | Self::Open(LinkSource::Link(_))
             | Self::ListLessons
+            | Self::Incident(_)
             | Self::Pack(_)
             | Self::Mark(_) => Vec::new(),
         }
@@ -131,7 +134,7 @@ pub(crate) fn parse(words: Vec<OsString>) -> Result<Call, Error> {
         }
     };
     let given = Given::innermost("", &matches);
-    let command = given.command()?;
+    let command = if matches.subcommand_name() == Some("incident") { given.incident()? } else { given.command()? };
     let path = given.out_file()?.filter(|_| given.name != "pack");
     let out = path.map(|path| OutFile::new(path, given.encoding()?, &command.inputs())).transpose()?;
     Ok(Call { command, out })

@@ -2,7 +2,7 @@
 
 use super::draw::{Drawn, Task};
 use crate::Question;
-use crate::format::lesson::Check;
+use crate::format::lesson::{Check, View};
 
 pub(super) fn exam(title: &str, questions: &[Drawn<'_, Question>], tasks: &[Drawn<'_, Task<'_>>]) -> String {
     let minutes = questions.len() as u32 + tasks.iter().map(|task| task.lesson.minutes).sum::<u32>();
@@ -54,6 +54,8 @@ fn task_text(number: usize, drawn: &Drawn<'_, Task<'_>>) -> String {
 
 fn show(Drawn { lesson, item: Task { step, .. }, .. }: &Drawn<'_, Task<'_>>) -> String {
     let mut lines = vec![format!("panels: {}", [&step.panels[..], &lesson.panels].concat().join(", "))];
+    let view = View::NAMES.into_iter().find(|(_, view)| *view == lesson.view_of(step) && *view != View::Full);
+    lines.extend(view.map(|(name, _)| format!("view: {name}")));
     lines.extend(step.speed.map(|speed| format!("speed: {speed}")));
     lines.extend((!step.asked_fields.is_empty()).then(|| format!("ask: {}", step.asked_fields.join(", "))));
     lines.join("\n")

@@ -6,7 +6,7 @@ use lab_view::proof::Proof;
 
 use crate::format::lesson::{LessonError, Text};
 
-const FORMS: &str = "NAME online, NAME online on HOST, NAME offline, users reach NAME, NAME can move to HOST, HOST can be drained, NAME survives the loss of PART, every VM can move, every VM survives the loss of any host, every VM survives the loss of any cable, at most N seconds lost, NAME lost at most N seconds, quorum kept, quorum lost, quorum of CLUSTER kept, quorum of CLUSTER lost, used TEXT, not used TEXT, used TEXT then used TEXT, back to the first TEXT, back to the last TEXT, at most N commands, after N seconds, refused TEXT, lose PART, wait TIME";
+const FORMS: &str = "NAME online, NAME online on HOST, NAME offline, users reach NAME, NAME not restarted, NAME can move to HOST, HOST can be drained, NAME survives the loss of PART, every VM can move, every VM survives the loss of any host, every VM survives the loss of any cable, at most N seconds lost, NAME lost at most N seconds, quorum kept, quorum lost, quorum of CLUSTER kept, quorum of CLUSTER lost, used TEXT, not used TEXT, used TEXT then used TEXT, back to the first TEXT, back to the last TEXT, at most N commands, after N seconds, refused TEXT, lose PART, wait TIME";
 
 /// One clause of a check.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -16,6 +16,8 @@ pub(crate) enum Clause {
     Offline(String),
     /// The VM or service runs, has booted, and has a working network to its users.
     Reached(String),
+    /// The VM is on, and its guest has not booted in this step.
+    NotRestarted(String),
     /// A live migration of the VM to the host succeeds, or the VM already runs there.
     Movable(String, String),
     Drainable(String),
@@ -130,6 +132,7 @@ fn parse_short_form(text: &str) -> Option<Clause> {
         ["not", "used", _, ..] => Clause::Used(words[2..].join(" "), false),
         ["refused", _, ..] => Clause::Refused(words[1..].join(" ")),
         ["users", "reach", ref name @ ..] => Clause::Reached(parse_name(name)?),
+        [ref name @ .., "not", "restarted"] => Clause::NotRestarted(parse_name(name)?),
         [ref name @ .., "can", "move", "to", host] => Clause::Movable(parse_name(name)?, unquoted(host)),
         [ref host @ .., "can", "be", "drained"] => Clause::Drainable(parse_name(host)?),
         ["lose", ref what @ ..] => {

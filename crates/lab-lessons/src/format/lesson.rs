@@ -6,6 +6,7 @@ use lab_session::link::MAX_TEXT;
 use lab_units::WindowsVersion;
 
 use crate::Saved;
+use crate::incident::Incident;
 
 /// The panels that a lesson can open.
 pub const PANELS: [&str; 15] = [
@@ -35,8 +36,10 @@ pub struct Lesson {
     pub source: String,
     /// The number of its format. The scripts of an earlier one are converted before they run.
     pub(crate) format: u8,
-    /// The learner sees only the Manager and the console, without the lab's advice.
-    pub is_blind: bool,
+    /// What the learner sees, except in a step that shows another view.
+    pub(crate) view: View,
+    /// An incident is played as a [`Night`](crate::incident::Night), and not step by step.
+    pub incident: Option<Box<Incident>>,
     pub title: String,
     /// About how long it takes.
     pub minutes: u32,
@@ -93,6 +96,22 @@ impl SolutionCost {
     }
 }
 
+/// How much of the lab a learner sees.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum View {
+    Full,
+    /// Only the Manager and the console, without the lab's advice.
+    Blind,
+    /// Blind until the step is passed, or its last hint is shown.
+    BlindFirst,
+}
+
+impl View {
+    /// As a lesson file names them.
+    pub(crate) const NAMES: [(&str, Self); 3] =
+        [("full", Self::Full), ("blind", Self::Blind), ("blind-first", Self::BlindFirst)];
+}
+
 /// When a learner may ask for hints.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Hints {
@@ -135,6 +154,7 @@ pub(crate) struct Step {
     pub(crate) asked_fields: Vec<String>,
     pub(crate) panels: Vec<&'static str>,
     pub(crate) speed: Option<u32>,
+    pub(crate) view: Option<View>,
     pub(crate) topic: Topic,
 }
 
@@ -157,7 +177,7 @@ pub struct Question {
     pub right: usize,
 }
 
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) struct Check {
     pub(crate) title: Text,
     pub(crate) points: u32,
@@ -204,6 +224,14 @@ impl Lesson {
     /// The points of all checks and questions.
     pub fn points(&self) -> u32 {
         self.steps.iter().map(Step::points).sum()
+    }
+
+    pub(crate) fn begins_blind(&self) -> bool {
+        self.view_of(&self.steps[0]) != View::Full
+    }
+
+    pub(crate) fn view_of(&self, step: &Step) -> View {
+        step.view.unwrap_or(self.view)
     }
 
     /// The skill under which an exam reports one of its steps; may be empty.
@@ -289,7 +317,7 @@ impl Text {
 }
 
 impl LessonError {
-    pub(crate) fn new(line: usize, field: &str, message: impl Into<String>) -> Self {
+    pub fn new(line: usize, field: &str, message: impl Into<String>) -> Self {
         Self { line, field: field.to_owned(), message: message.into() }
     }
 

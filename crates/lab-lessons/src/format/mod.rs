@@ -2,6 +2,7 @@
 
 pub(crate) mod clause;
 pub(crate) mod condition;
+pub(crate) mod document;
 pub(crate) mod lesson;
 pub mod markup;
 pub(crate) mod points;

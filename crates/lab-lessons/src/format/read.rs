@@ -1,19 +1,19 @@
-//! Reads a lesson file: fields between two `---` lines, then text with fenced blocks, divided into steps by `##`.
+//! Reads a lesson file, whose text and blocks are divided into steps by `##`.
 
 use lab_units::WindowsVersion;
 
+use crate::format::document::{
+    FENCE, Lines, Read, normalised, numbered_lines, read_block, read_head, split_key_value, split_opening,
+};
 use crate::format::lesson::{
-    Check, Hints, LAYERS, Lesson, LessonError, PANELS, Question, SolutionCost, Step, Text, Topic, WrongWay,
+    Check, Hints, LAYERS, Lesson, LessonError, PANELS, Question, SolutionCost, Step, Text, Topic, View, WrongWay,
 };
 use crate::format::{clause, points};
+use crate::incident::Incident;
 
 const FIELDS: &str = "wolfpack, title, minutes, kind, windows, variants, view, panels, hide, hints, solution-cost, undo, chapter, skill, next";
 const BLOCKS: &str = "start, show, predict, question, again, button, check, hint, solution, wrong, reminder, right, answer, at-work, topic, summary, powershell, text";
-const FENCE: &str = "```";
 const MOST_STEPS: usize = 50;
-
-type Read<T = ()> = Result<T, LessonError>;
-type Lines<'a, 'b> = &'a mut dyn Iterator<Item = (usize, &'b str)>;
 
 impl Lesson {
     /// Reads the text of a lesson file.
@@ -21,11 +21,12 @@ impl Lesson {
     /// # Errors
     /// The first mistake in it.
     pub fn read(text: &str) -> Read<Self> {
-        let source = text.replace(['\u{feff}', '\u{1a}', '\r'], "").replace('\u{a0}', " ");
+        let source = normalised(text);
         let mut lesson = Self {
             source: source.clone(),
             format: 1,
-            is_blind: false,
+            view: View::Full,
+            incident: None,
             title: String::new(),
             minutes: 10,
             windows: None,
@@ -45,8 +46,14 @@ impl Lesson {
             next_line: 0,
             doubts: Vec::new(),
         };
-        let mut lines = (1..).zip(source.lines().map(str::trim_end)).skip_while(|(_, line)| line.is_empty());
-        lesson.read_head(&mut lines)?;
+        let mut lines = numbered_lines(&source);
+        let end_of_head = read_head(&mut lines, &mut |number, line, field, value| {
+            if field.eq_ignore_ascii_case("title") {
+                lesson.doubts.extend(doubt_about_comment(number, "head", line));
+            }
+            lesson.set_field(number, &field.to_lowercase(), value)
+        })?;
+        lesson.steps[0].title.line = end_of_head + 1;
         while let Some((number, line)) = lines.next() {
             lesson.read_line(number, line, &mut lines)?;
         }
@@ -60,36 +67,6 @@ impl Lesson {
         Ok(lesson)
     }
 
-    fn read_head(&mut self, lines: Lines<'_, '_>) -> Read {
-        let fail = |line, message| Err(LessonError::new(line, "head", message));
-        let is_rule = |line: &str| !line.is_empty() && line.chars().all(|letter| "-–—".contains(letter));
-        if !lines.next().is_some_and(|(_, line)| is_rule(line)) {
-            let message = "A lesson begins with a line of three hyphens, followed by fields such as 'title: My lesson'.";
-            return fail(1, message);
-        }
-        for (number, line) in lines {
-            if line.to_lowercase().starts_with("title") {
-                self.doubts.extend(doubt_about_comment(number, "head", line));
-            }
-            match without_comment(line).split_once(':') {
-                _ if is_rule(line) => {
-                    self.steps[0].title.line = number + 1;
-                    return Ok(());
-                }
-                _ if line.is_empty() || line.starts_with('#') => (),
-                Some((field, value)) => self
-                    .set_field(number, &field.trim().to_lowercase(), value.trim())
-                    .map_err(|message| LessonError::new(number, field.trim(), message))?,
-                None => {
-                    let message =
-                        "Write 'field: value' here, or end the header with a line of three hyphens.";
-                    return fail(number, message);
-                }
-            }
-        }
-        fail(1, "The header is not closed. Close it with a line of three hyphens.")
-    }
-
     fn set_field(&mut self, line: usize, field: &str, value: &str) -> Result<(), String> {
         match field {
             "wolfpack" => {
@@ -97,14 +74,14 @@ impl Lesson {
                 self.format =
                     known.ok_or_else(|| not_allowed(value, "'lesson 1', 'lesson 2' or 'lesson 3'"))?;
             }
-            "view" if ["full", "blind"].contains(&value) => self.is_blind = value == "blind",
-            "view" => return Err(not_allowed(value, "full or blind")),
+            "view" => self.view = parse_view(value)?,
             "undo" if value == "own" => (),
             "undo" => return Err(not_allowed(value, "'own'")),
             "title" => self.title = value.to_owned(),
             "kind" if ["lesson", "exam"].contains(&&*value.to_lowercase()) => {
                 self.is_exam = value.eq_ignore_ascii_case("exam");
             }
+            "kind" if value == "incident" => self.incident = Some(Box::default()),
             "kind" => return Err(not_allowed(value, "lesson or exam")),
             "chapter" => self.chapter = value.to_owned(),
             "skill" => self.skill = value.to_owned(),
@@ -140,13 +117,15 @@ impl Lesson {
             }
             self.step().title = Text::at(number, title.trim());
         } else if let Some(opening) = line.trim_start().strip_prefix(FENCE) {
-            let (written, opening) = (opening, without_comment(opening));
-            let (kind, label) = opening.split_at(opening.find([' ', ':']).unwrap_or(opening.len()));
-            let (kind, label) = (&*kind.to_lowercase(), Text::at(number, label.trim()));
+            let (kind, label) = split_opening(opening);
+            let (kind, label) = (&*kind, Text::at(number, label));
             let body = read_block(number, kind, rest)?;
+            if let Some(incident) = self.incident.as_mut().filter(|_| Incident::BLOCKS.contains(&kind)) {
+                return incident.add_block(kind, label, body);
+            }
             self.doubts.extend(doubt_about_label(kind, &label));
             match kind {
-                "check" | "button" => self.doubts.extend(doubt_about_comment(number, kind, written)),
+                "check" | "button" => self.doubts.extend(doubt_about_comment(number, kind, opening)),
                 "predict" | "question" | "again" => self.doubts.extend(doubt_about_choice(kind, &body)),
                 "summary" if !self.summary.text.is_empty() => {
                     let message = "A lesson has only one summary. Use an answer block for a step.";
@@ -177,6 +156,9 @@ impl Lesson {
         }
         if let Some(step) = self.steps.get(MOST_STEPS) {
             return fail(step, "step", "A lesson has at most 50 steps.");
+        }
+        if self.incident.is_some() && !matches!(&self.steps[..], [step] if step.checks.len() == 1) {
+            return fail(&self.steps[0], "check", "An incident has one step with one check.");
         }
         self.steps.iter().filter(|_| self.is_exam).try_for_each(Step::require_fit_for_exam)?;
         self.steps.iter().find(|step| !step.has_goal()).map_or(Ok(()), |step| {
@@ -257,28 +239,13 @@ impl Step {
         match (&*field, value) {
             ("panels", _) => self.panels = parse_names(value, &PANELS)?,
             ("speed", "1" | "10" | "100") => self.speed = value.parse().ok(),
+            ("view", _) => self.view = Some(parse_view(value)?),
             ("ask", _) => self.asked_fields = split_list(value).map(str::to_owned).collect(),
             _ if line.is_empty() => (),
-            _ => return Err(not_allowed(line, "'panels: …', 'ask: …', or 'speed:' with 1, 10 or 100")),
+            _ => return Err(not_allowed(line, "'panels: …', 'view: …', 'ask: …', or 'speed:' with 1, 10 or 100")),
         }
         Ok(())
     }
-}
-
-/// The lines up to the closing fence.
-fn read_block(opened: usize, kind: &str, lines: Lines<'_, '_>) -> Read<Text> {
-    let mut body = Text::default();
-    for (number, line) in lines {
-        match line.trim_start().strip_prefix(FENCE) {
-            Some("") if body.text.is_empty() => {
-                return Err(LessonError::new(opened, kind, "The block is empty. Fill it or remove it."));
-            }
-            Some("") => return Ok(body),
-            Some(_) => break,
-            None => body.push(number, line),
-        }
-    }
-    Err(LessonError::new(opened, kind, "The block is not closed. Close it with a line of three backticks."))
 }
 
 /// `2 points: SQL1 runs`, or a title alone for one point.
@@ -440,17 +407,13 @@ fn parse_topic(body: &Text) -> Read<Topic> {
     Ok(topic)
 }
 
-/// `key: value`. The key is in lower case, because Word capitalises the first word of a line.
-fn split_key_value(line: &str) -> Option<(String, &str)> {
-    line.split_once(':').map(|(key, value)| (key.trim().to_lowercase(), value.trim()))
-}
-
 fn split_list(value: &str) -> impl Iterator<Item = &str> {
     value.split(',').map(str::trim).filter(|item| !item.is_empty())
 }
 
-fn without_comment(line: &str) -> &str {
-    line.split(" # ").next().unwrap_or_default().trim()
+fn parse_view(value: &str) -> Result<View, String> {
+    let named = View::NAMES.into_iter().find(|(name, _)| *name == value);
+    named.map(|(_, view)| view).ok_or_else(|| not_allowed(value, "full, blind or blind-first"))
 }
 
 fn not_allowed(value: &str, allowed: &str) -> String {

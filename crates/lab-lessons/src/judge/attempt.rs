@@ -6,7 +6,7 @@ use lab_kernel::SimDuration;
 use lab_session::Session;
 use lab_shell::Outcome;
 
-use crate::format::lesson::{Hints, Lesson, LessonError, Question, Step, Text};
+use crate::format::lesson::{Hints, Lesson, LessonError, Question, Step, Text, View};
 use crate::judge::allowance::Edition;
 use crate::judge::card::{AtWork, Card, Goal, Phase};
 use crate::judge::check::Checker;
@@ -134,9 +134,21 @@ impl Attempt {
         }
     }
 
+    /// Whether the learner now sees only what Windows shows.
+    pub fn is_blind(&self) -> bool {
+        match self.lesson.view_of(self.step()) {
+            View::Full => false,
+            View::Blind => true,
+            View::BlindFirst => {
+                matches!(self.phase(), Phase::Asking | Phase::Doing)
+                    && self.progress().rungs < self.step().hints.len().max(1)
+            }
+        }
+    }
+
     /// The panels that the lesson has opened so far, with those of this step first.
     pub fn panels(&self) -> Vec<&'static str> {
-        if self.lesson.is_blind {
+        if self.is_blind() {
             return vec!["lists", "console"];
         }
         let own = self
@@ -201,6 +213,9 @@ impl Attempt {
     fn next_rung(&self) -> Option<&'static str> {
         match (self.progress().rungs, self.step().hints.len()) {
             _ if self.lesson.hints == Hints::Never => None,
+            (shown, all) if shown + 1 == all && self.lesson.view_of(self.step()) == View::BlindFirst => {
+                Some("Last hint, with the picture")
+            }
             (0, 1..) => Some(FIRST_RUNG),
             (shown, all) if shown < all => Some("Another hint"),
             _ if self.withholds_solution() => None,
@@ -372,7 +387,7 @@ impl Attempt {
                 Some(if goals.is_empty() { self.step_start.clone() } else { session.clone() });
         }
         self.progress_mut().partial_points = self.partial_points(&goals)?;
-        if self.lesson.is_blind {
+        if self.is_blind() {
             // The reason for an open goal comes from the truth.
             goals.iter_mut().for_each(|goal| goal.why.clear());
         }

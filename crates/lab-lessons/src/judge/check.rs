@@ -222,6 +222,7 @@ impl<'a> Checker<'a> {
                     self.after_stall(copy, Some(name)).map_or(Ok(()), |later| check_reached(&later, name));
                 later.map_err(|_| lab_explain::stalled(world).unwrap_or_default())
             }),
+            Clause::NotRestarted(name) => self.check_not_restarted(copy, name),
             Clause::Movable(name, host) => self.check_movable(line, name, host, copy)?,
             Clause::Drainable(host) => self.check_drainable(line, host, copy)?,
             Clause::Survives(name, target) => check_survives(copy, name, target, !self.has_allowance),

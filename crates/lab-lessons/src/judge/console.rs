@@ -4,6 +4,7 @@ use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 
 use lab_session::Session;
+use lab_shell::ticket::SharedTicket;
 use lab_shell::{
     ErrorRecord, Gap, IsOver, Item, Outcome, Shell, convert_lesson_script, with_windows_parameters,
 };
@@ -28,6 +29,8 @@ pub(crate) struct Console {
     slices: Rc<Cell<u32>>,
     /// Only the test of a lesson is strict, so that a lesson that was handed out with a mistake still opens.
     pub(crate) is_strict: bool,
+    /// Its scripts keep their variables and their requests.
+    keeps_state: bool,
     /// Rewrites the console lines of a check. Only the test does, so a learner does not load that code.
     pub(crate) guard: fn(&str) -> String,
     /// Gives a script of the lesson today's form.
@@ -70,6 +73,7 @@ impl Console {
                 shell: RefCell::new(shell),
                 slices,
                 is_strict: earlier.is_some_and(|it| it.is_strict),
+                keeps_state: false,
                 guard: earlier.map_or(str::to_owned, |it| it.guard),
                 convert,
                 start: script.text.clone(),
@@ -86,12 +90,22 @@ impl Console {
             shell: RefCell::new(Shell::new()),
             slices: Rc::default(),
             is_strict: false,
+            keeps_state: false,
             guard: str::to_owned,
             convert: str::to_owned,
             start: String::new(),
             recorded: RefCell::default(),
             gaps: RefCell::default(),
         }
+    }
+
+    /// A blind console that works on this ticket.
+    pub(crate) fn on_call(ticket: SharedTicket) -> Self {
+        let mut console = Self::of_learner();
+        console.shell.get_mut().set_blind(true);
+        console.shell.get_mut().set_ticket(Some(ticket));
+        console.keeps_state = true;
+        console
     }
 
     /// For when control has returned to the page.
@@ -139,7 +153,9 @@ impl Console {
         let before = shell.before();
         let converted = Text::at(script.line, &(self.convert)(&script.text));
         let outcome = run(&mut shell, &self.slices, field, &converted, session);
-        shell.cancel(before);
+        if !self.keeps_state {
+            shell.cancel(before);
+        }
         let (outcome, gaps) = outcome?;
         if self.is_strict && field == "check" {
             gaps.iter().for_each(|gap| self.note_gap(script.line, gap));

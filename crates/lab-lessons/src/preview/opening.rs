@@ -70,7 +70,7 @@ impl Opening {
     /// # Errors
     /// When the variant does not start.
     pub fn prepare(lesson: &Rc<Lesson>, variant: u32) -> Result<Option<Self>, LessonError> {
-        if lesson.is_exam || lesson.is_blind {
+        if lesson.is_exam || lesson.begins_blind() {
             return Ok(None);
         }
         let (mut attempt, built) = Attempt::build(lesson.clone(), variant, Edition::Current)?;

@@ -30,7 +30,7 @@ fn taken_over(lesson: &Rc<Lesson>, (mut preview, mut shown): (Preview, Session))
 #[test]
 fn every_lesson_of_the_course_looks_the_same_in_its_preview() {
     // A preview shows the picture, so a blind lesson has none.
-    for (name, lesson) in course::lessons().filter(|(_, lesson)| !lesson.is_blind) {
+    for (name, lesson) in course::lessons().filter(|(_, lesson)| !lesson.begins_blind()) {
         let (variant, lesson) = (lesson.variants, Rc::new(lesson));
         let (mut preview, shown) = preview_of(&lesson, variant).unwrap_or_else(|| panic!("{name} has none"));
         let (mut attempt, session) = Attempt::begin(lesson, variant).expect("it starts");

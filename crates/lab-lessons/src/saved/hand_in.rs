@@ -192,11 +192,11 @@ impl Saved {
         self.extras.push(Extra::HandedIn(seconds));
     }
 
-    /// Keeps only the title and outline of the lesson, for a reader who has its text. An exam on the course keeps its
-    /// text, because a later course draws another one from the same seed.
+    /// Keeps only the title and outline of the lesson, for a reader who has its text. An incident or an exam on the
+    /// course keeps its text, because a later release draws another one from the same seed.
     pub fn leave_out_text(&mut self) {
         if let Ok(lesson) = Lesson::read(&self.source) {
-            if Exam::of_title(&lesson.title).is_some() {
+            if lesson.incident.is_some() || Exam::of_title(&lesson.title).is_some() {
                 return;
             }
             self.extras.push(outline::extra(&lesson));

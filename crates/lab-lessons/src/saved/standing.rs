@@ -1,6 +1,7 @@
 //! How far a saved attempt has come. Nothing is played again, so this is quick, and good enough for the learner's own
 //! overview. Marks need [`Saved::play`].
 
+use crate::incident::Marks;
 use crate::saved::Extra;
 use crate::{Lesson, Saved, StepResult};
 
@@ -18,7 +19,7 @@ pub struct Standing {
 impl Saved {
     /// `lesson` is the text that was taken.
     pub fn standing(&self, lesson: &Lesson) -> Standing {
-        let (mut earned, mut has_used_solution) = (0, false);
+        let (mut earned, mut has_used_solution) = (self.claimed_marks().map_or(0, Marks::count), false);
         for (at, (step, saved)) in lesson.steps.iter().zip(&self.steps).enumerate() {
             let is_right = step.question.as_ref().is_some_and(|it| self.first_choice(at) == Some(it.right));
             let result = StepResult {

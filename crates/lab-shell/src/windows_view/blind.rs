@@ -9,9 +9,19 @@ use super::status::reason;
 use crate::cmdlet::{AnyCmdlet, Origin};
 use crate::{Category, ErrorRecord};
 
-/// The cmdlets of the lab that neither show nor mend a fault. Time must pass, and a host's power button is within
-/// every administrator's reach.
-const ALLOWED: [&str; 3] = ["Start-LabHost", "Stop-LabHost", "Wait-Lab"];
+/// The cmdlets of the lab that stand for what every administrator can do: wait, press a host's power button, ask
+/// another team, and work on a ticket.
+const ALLOWED: [&str; 9] = [
+    "Get-LabCause",
+    "Get-LabHint",
+    "Get-LabTeam",
+    "Get-LabTicket",
+    "Send-LabRequest",
+    "Set-LabDiagnosis",
+    "Start-LabHost",
+    "Stop-LabHost",
+    "Wait-Lab",
+];
 
 /// True if a blind session has this cmdlet.
 pub(crate) fn offers(cmdlet: &AnyCmdlet) -> bool {

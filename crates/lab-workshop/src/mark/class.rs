@@ -3,6 +3,9 @@
 use std::cell::RefCell;
 use std::rc::Rc;
 
+use lab_incident::Cause;
+use lab_incident::readiness::Try;
+use lab_lessons::incident::{Marks, Night};
 use lab_lessons::{Carried, Lesson, Saved, StepResult};
 
 use super::lessons::{Fit, Match};
@@ -14,7 +17,7 @@ const UNKNOWN_LESSON: &str = "A lesson that is not known here gets no mark. Add 
 const NOT_CHOSEN: &str = "This lesson is not among those that you chose, so the total leaves it out.";
 const OTHER_SET: &str = "This lesson is from a set that you have not added, where a solution may have a different cost. Add that set to get the points that the learner saw.";
 const OTHER_COST: &str = "A solution was used, and your set changes its cost. A learner who opened the lesson from the course was shown the usual cost. The hand-in does not record how it was opened.";
-const UNVERIFIED: &str = "This release generates a different exam from that seed, so the exam is marked against the text in the hand-in, which could not be verified.";
+const UNVERIFIED: &str = "This release does not generate the same text from that seed, so the attempt is marked against the text in the hand-in, which could not be verified.";
 const UNFINISHED_EXAM: &str = "The exam was handed in unfinished.";
 
 pub(super) const OTHER_RELEASE: &str =
@@ -45,6 +48,7 @@ struct Outcome {
     hints: usize,
     /// The number of the step that is saved as passed, but does not pass.
     failed: Option<usize>,
+    first_try: Option<Try>,
 }
 
 impl Class {
@@ -155,16 +159,31 @@ impl Replays {
         if let Some(known) = self.0.borrow().iter().find(|it| it.work == work && it.lesson == *lesson) {
             return known.outcome.clone();
         }
-        let outcome = work.play(lesson.clone()).and_then(|(mut attempt, session, failed)| {
-            attempt.look(&session, "").map_err(|error| error.to_string())?;
-            Ok(Outcome { steps: attempt.results(), hints: attempt.hints_used(), failed })
-        });
+        let play = if lesson.incident.is_some() { Outcome::of_incident } else { Outcome::of_lesson };
+        let outcome = play(&work, lesson.clone());
         self.0.borrow_mut().push(Replay { work, lesson: lesson.clone(), outcome: outcome.clone() });
         outcome
     }
 }
 
 impl Outcome {
+    fn of_lesson(work: &Saved, lesson: Rc<Lesson>) -> Result<Self, String> {
+        let (mut attempt, session, failed) = work.play(lesson)?;
+        attempt.look(&session, "").map_err(|error| error.to_string())?;
+        Ok(Self { steps: attempt.results(), hints: attempt.hints_used(), failed, first_try: None })
+    }
+
+    /// Each of the four results is worth a point. An open ticket has none yet.
+    fn of_incident(work: &Saved, lesson: Rc<Lesson>) -> Result<Self, String> {
+        let (night, lab) = Night::resume(lesson, &Cause::choices(), work)?;
+        let results = night.is_closed.then(|| night.results(&lab)).transpose().map_err(|error| error.to_string())?;
+        let (marks, hints) = (results.map(|it| it.marks()), night.ticket.borrow().hints_shown);
+        let check_points = marks.map_or(0, Marks::count);
+        let step = StepResult { is_passed: night.is_closed, hints, check_points, ..StepResult::default() };
+        let first_try = marks.filter(|_| !night.is_retry).map(|marks| Try::of(&night, marks));
+        Ok(Self { steps: vec![step], hints, failed: None, first_try })
+    }
+
     /// The run of one lesson does not solve another by chance.
     fn confirms_its_lesson(&self) -> bool {
         self.failed.is_none() && self.steps.iter().any(|step| step.check_points > 0)
@@ -184,6 +203,7 @@ impl Outcome {
             lesson: Some(lesson),
             is_unverified: fit == Fit::Unverified,
             steps: self.steps,
+            first_try: self.first_try,
             ..Row::default()
         };
         let of_text = match fit {

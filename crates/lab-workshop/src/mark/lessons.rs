@@ -1,9 +1,10 @@
 //! Decides on which text a hand-in is marked. The learner could have edited the text in the hand-in, so that one
-//! serves only for an exam that this release cannot draw again.
+//! serves only for an exam or an incident that this release cannot draw again.
 
 use std::cmp::Reverse;
 use std::rc::Rc;
 
+use lab_incident::Draw;
 use lab_lessons::exam::Exam;
 use lab_lessons::{Lesson, LessonSet, Member, Saved, SolutionCost, course};
 
@@ -57,6 +58,8 @@ pub(super) enum Kind {
     Course(usize),
     Spare(usize),
     Exam,
+    /// Learners get different incidents, so the column is that of a symptom.
+    Symptom,
     Unknown,
 }
 
@@ -206,13 +209,20 @@ impl Lessons {
             self.searched.push((asked, found.clone()));
             found
         });
-        trusted.or_else(|| self.exam_match(Lesson::read(&saved.source).ok()?, Fit::Unverified))
+        trusted.or_else(|| {
+            let brought = Rc::new(Lesson::read(&saved.source).ok()?);
+            incident_match(&brought, Fit::Unverified).or_else(|| self.exam_match((*brought).clone(), Fit::Unverified))
+        })
     }
 
     fn search(&self, fingerprint: u32, title: Option<&str>) -> Option<Match> {
         let has_text = |lesson: &Lesson| lesson.fingerprint() == fingerprint;
         let exam = title.and_then(Exam::of_title);
         let drawn = || self.exam_match(exam.as_ref()?.lesson().ok().filter(has_text)?, Fit::Same);
+        let drawn_incident = || {
+            let (night, _) = Draw::of(lab_incident::seed_of_title(title?)?).night().ok()?;
+            incident_match(&night.lesson, Fit::Same).filter(|it| has_text(&it.lesson))
+        };
         // Two exams of one title, drawn by two releases, have other questions.
         let by_title = || {
             let title = title.filter(|_| exam.is_none())?;
@@ -228,6 +238,7 @@ impl Lessons {
             .map(|at| self.chosen_match(at, &self.chosen[at].lesson, Fit::Same))
             .or_else(|| self.of_course(fingerprint))
             .or_else(drawn)
+            .or_else(drawn_incident)
             .or_else(by_title)
             .or_else(spare)
             .or_else(|| self.only_chosen(|_| title.is_none(), Fit::Guess))
@@ -271,6 +282,12 @@ impl Lessons {
     fn chosen_column(&self, at: usize) -> Column {
         Column { kind: Kind::Chosen(at), title: self.chosen[at].lesson.title.clone() }
     }
+}
+
+/// `None` unless it is an incident.
+fn incident_match(lesson: &Rc<Lesson>, fit: Fit) -> Option<Match> {
+    let title = crate::one_line(&lesson.incident.as_ref()?.symptom.title).chars().take(120).collect();
+    Some(Match { column: Column { kind: Kind::Symptom, title }, lesson: lesson.clone(), fit })
 }
 
 impl Column {

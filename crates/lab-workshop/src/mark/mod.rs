@@ -9,6 +9,7 @@ mod find;
 mod inbox;
 mod lessons;
 mod mail;
+mod readiness;
 mod row;
 mod sheets;
 mod table;

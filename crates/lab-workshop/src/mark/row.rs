@@ -35,6 +35,8 @@ pub struct Row {
     pub is_unverified: bool,
     /// One for each step that was begun.
     pub steps: Vec<StepResult>,
+    /// For an incident whose ticket was closed, unless the learner had seen its post-mortem before.
+    pub first_try: Option<lab_incident::readiness::Try>,
     /// The file and line of its link.
     pub place: String,
 }

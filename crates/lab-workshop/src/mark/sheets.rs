@@ -130,8 +130,9 @@ pub(super) fn first_cells(name: &str, row: &Row, points: u32, notes: &[String]) 
 
 fn detail_cells(name: &str, title: &str, cell: &Cell<'_>) -> Vec<String> {
     let Cell { row, tally, attempts, .. } = cell;
-    // The title of an exam holds its seed, which its column leaves out.
-    let exam = row.lesson.as_ref().filter(|_| row.column.as_ref().is_some_and(|it| it.kind == Kind::Exam));
+    // The title of an exam or an incident holds its seed, which its column leaves out.
+    let has_seed = row.column.as_ref().is_some_and(|it| matches!(it.kind, Kind::Exam | Kind::Symptom));
+    let exam = row.lesson.as_ref().filter(|_| has_seed);
     let title = exam.map_or(title, |exam| &exam.title).to_owned();
     let numbers =
         tally.map(|it| [it.solutions, it.right_answers, it.answers, *attempts].map(|it| it.to_string()));

@@ -189,7 +189,7 @@ impl Pack {
             Output::Handout => handout::write(self)?.into(),
             Output::Worksheet => worksheet::write(self)?.into(),
             Output::OneFile => self.one_file(lab)?.into(),
-            Output::Scorm => scorm::write(self, &self.one_file(lab)?).map_err(|error| error.to_string())?,
+            Output::Scorm => scorm::write(&scorm::Package::of(self), &self.one_file(lab)?)?,
         })
     }
 
@@ -271,24 +271,28 @@ impl Pack {
     }
 
     fn one_file(&self, lab: &str) -> Result<String, String> {
-        let parts =
-            lab.split_once(SLOT).and_then(|(before, rest)| Some((before, rest.split_once("</nav>")?.1)));
-        let (before, after) =
-            parts.ok_or("The file that should hold the lab is not the wolfpack.html of the site.")?;
         let links = if self.set.is_some() { &self.start_links()? } else { &self.lessons[0].links };
-        let button = |(variant, link): (u32, &String)| {
-            let label = if links.len() == 1 { "Start".to_owned() } else { format!("Variant {variant}") };
-            format!("<a class=\"button primary\" href=\"{link}\">{label}</a>")
-        };
-        let buttons: String = (1..).zip(links).map(button).collect();
-        let advice = if links.len() == 1 {
-            ""
-        } else {
-            " Choose the variant that your trainer gave you. If you were not given one, choose any."
-        };
-        Ok(format!(
-            "{before}{SLOT}<h2>{}</h2><p>The work for your class starts here.{advice}</p>{buttons}</nav>{after}",
-            html::escape(self.title())
-        ))
+        one_file(lab, self.title(), links)
     }
+}
+
+/// The one-file lab with a button for each link on its front page.
+pub(crate) fn one_file(lab: &str, title: &str, links: &[String]) -> Result<String, String> {
+    let parts = lab.split_once(SLOT).and_then(|(before, rest)| Some((before, rest.split_once("</nav>")?.1)));
+    let (before, after) =
+        parts.ok_or("The file that should hold the lab is not the wolfpack.html of the site.")?;
+    let button = |(variant, link): (u32, &String)| {
+        let label = if links.len() == 1 { "Start".to_owned() } else { format!("Variant {variant}") };
+        format!("<a class=\"button primary\" href=\"{}\">{label}</a>", html::escape(link))
+    };
+    let buttons: String = (1..).zip(links).map(button).collect();
+    let advice = if links.len() == 1 {
+        ""
+    } else {
+        " Choose the variant that your trainer gave you. If you were not given one, choose any."
+    };
+    Ok(format!(
+        "{before}{SLOT}<h2>{}</h2><p>The work for your class starts here.{advice}</p>{buttons}</nav>{after}",
+        html::escape(title)
+    ))
 }

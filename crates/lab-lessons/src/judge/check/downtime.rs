@@ -5,14 +5,15 @@ use std::ops::Add;
 use lab_cluster::{Drain, Order};
 use lab_kernel::{SimDuration, SimTime};
 use lab_session::Session;
-use lab_view::availability::{Cause, Ledger, Span};
+use lab_view::availability::{self, Cause, Ledger, Span};
 use lab_view::service::Downtime;
 use lab_view::text::span;
+use lab_view::vm::{VmState, vm_state};
 use lab_world::event::VmStop;
 use lab_world::timing::DISK_TIMEOUT;
 use lab_world::{Command, Event, World};
 
-use super::{Checker, Verdict, vm_named};
+use super::{Checker, Verdict, not_found, vm_named};
 use crate::judge::allowance;
 
 impl Checker<'_> {
@@ -46,6 +47,19 @@ impl Checker<'_> {
             .filter(|(_, who)| name.is_none_or(|name| who.is(name)))
             .max()
             .map(|(lost, who)| (lost, who.to_string()))
+    }
+
+    pub(super) fn check_not_restarted(&self, lab: &Session, name: &str) -> Verdict {
+        let (world, since) = (lab.world(), self.step_start.now());
+        let vm = vm_named(world, name).ok_or_else(|| not_found(name))?;
+        let spans = availability::of_vm(world, lab.log(), vm).spans_of(vm, lab.now()).unwrap_or_default();
+        if vm_state(world, vm) == VmState::Off {
+            Err(format!("{name} is off."))
+        } else if spans.iter().any(|span| span.cause == Cause::Boot && span.from >= since) {
+            Err(format!("{name} has restarted."))
+        } else {
+            Ok(())
+        }
     }
 
     /// A step that has passed stays passed, so a VM or service that has just stopped is followed on a copy until the limit is over.

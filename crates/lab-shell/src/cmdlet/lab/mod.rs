@@ -17,6 +17,7 @@ mod lun;
 pub(crate) mod migration;
 mod network;
 mod nic;
+mod on_call;
 mod preset;
 mod rate;
 mod scenario;
@@ -160,6 +161,12 @@ pub(super) const ALL: &[&Cmdlet] = &[
     &history::UNDO,
     &disk_access::UPDATE_CLUSTER_DISK,
     &windows::UPDATE_HOST,
+    &on_call::GET_CAUSE,
+    &on_call::GET_HINT,
+    &on_call::GET_TEAM,
+    &on_call::GET_TICKET,
+    &on_call::SEND_REQUEST,
+    &on_call::SET_DIAGNOSIS,
     &preset::CMDLET,
     &time::WAIT_LAB,
 ];
