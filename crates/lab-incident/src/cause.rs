@@ -129,6 +129,11 @@ impl Cause {
         self.evidence_lines("say").join(" ")
     }
 
+    /// The script that shows its evidence, with live values.
+    pub fn look(&self) -> String {
+        self.evidence_lines("look").join("\n")
+    }
+
     fn evidence_lines(&self, key: &str) -> Vec<&str> {
         let pairs = self.evidence.body.lines().filter_map(|line| line.split_once(':'));
         pairs.filter(|it| it.0.trim().eq_ignore_ascii_case(key)).map(|it| it.1.trim()).collect()

@@ -66,7 +66,7 @@ impl Try {
 }
 
 impl Readiness {
-    pub const RULE: &str = "You are ready for a symptom once two of your last three first tries had different causes, all four results and no hint.";
+    pub const RULE: &str = "An incident is solved if its first try reaches all four results without a hint. Ready means that two different causes were solved in the last three tries at a symptom.";
 
     pub fn is_ready(self) -> bool {
         self.recently_solved >= RECENT.1

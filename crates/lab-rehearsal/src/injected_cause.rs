@@ -9,9 +9,9 @@ use lab_world::{Command, World};
 
 use crate::plan::is_same_host;
 
-pub(crate) struct InjectedCause {
-    pub(crate) inject: Vec<Command>,
-    pub(crate) clear: Vec<Command>,
+pub struct InjectedCause {
+    pub inject: Vec<Command>,
+    pub clear: Vec<Command>,
 }
 
 impl FromIterator<(Command, Option<Command>)> for InjectedCause {
@@ -64,7 +64,7 @@ pub(crate) fn connect_adapters(world: &World, hosts: &[String]) -> Vec<Command> 
 
 impl InjectedCause {
     /// The result has no commands if the lab has no object with these names. For flapping it covers one outage.
-    pub(crate) fn of(world: &World, cause: RootCause, targets: &[String]) -> Self {
+    pub fn of(world: &World, cause: RootCause, targets: &[String]) -> Self {
         let hosts = hosts_named(world, targets);
         let each = hosts.iter().copied();
         let named = world
@@ -132,7 +132,7 @@ impl InjectedCause {
     }
 
     /// The hosts lose their links, and notice it.
-    pub(crate) fn disable_adapters(world: &World, targets: &[String]) -> Self {
+    pub fn disable_adapters(world: &World, targets: &[String]) -> Self {
         Self::disable(adapters(world, targets))
     }
 

@@ -38,7 +38,8 @@ pub struct Request {
     pub has_found_fault: bool,
 }
 
-#[derive(Clone, Debug, PartialEq, Eq)]
+/// A part that the learner has not chosen yet is empty.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Diagnosis {
     /// The name of a cause.
     pub cause: String,

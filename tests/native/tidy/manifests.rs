@@ -198,6 +198,7 @@ const MAY_KNOW: &[(&str, &[&str])] = &[
             "lab-planner",
             "lab-shell",
             "lab-lessons",
+            "lab-incident",
         ],
     ),
     (

@@ -6,7 +6,7 @@ use std::io::{self, Cursor, Write};
 use lab_import::log::Log;
 use lab_import::story::{self, Story};
 use lab_import::{Findings, Reader};
-use lab_rehearsal::exercise::Incident;
+use lab_rehearsal::{Autopsy, example_files};
 use lab_rehearsal::plan::Plan;
 use lab_rehearsal::replay::Replaying;
 use lab_session::{Session, Start};
@@ -139,9 +139,9 @@ fn seeds() -> Vec<Vec<u8>> {
         format!("\u{feff}{}", lossy(text)).encode_utf16().flat_map(u16::to_le_bytes).collect()
     };
     seeds.extend(seeds.iter().take(4).map(wide).collect::<Vec<Vec<u8>>>());
-    for incident in (0..20).map(Incident::new) {
+    for incident in (1..=4).flat_map(Autopsy::of).map(|it| it.files).chain([example_files()]) {
         let head = |text: &str| text.split_inclusive('\n').take(SEED_LINES).collect::<String>().into_bytes();
-        let files: Vec<Vec<u8>> = incident.files.iter().map(|(_, text)| head(text)).collect();
+        let files: Vec<Vec<u8>> = incident.iter().map(|(_, text)| head(text)).collect();
         seeds.push(files.join(NEXT_FILE));
         seeds.extend(files);
     }

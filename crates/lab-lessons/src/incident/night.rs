@@ -170,6 +170,14 @@ impl Night {
         Ok(Sighting { script: script?, shows: shows?, lacks: lacks? })
     }
 
+    /// A look at this incident with the script of another cause. It expects nothing of the output.
+    ///
+    /// # Errors
+    /// When a live value has a mistake.
+    pub fn sighting_by(&self, script: &str) -> Result<Sighting, LessonError> {
+        Ok(Sighting { script: self.fill(&Text::at(1, script))?, shows: String::new(), lacks: String::new() })
+    }
+
     /// The lab after the reference repair.
     ///
     /// # Errors

@@ -146,9 +146,12 @@ impl Night {
     fn diagnosis_verdict(&self, results: &Results) -> Result<Verdict, LessonError> {
         let (ticket, target) = (self.ticket.borrow(), self.right_targets()?.swap_remove(0));
         let truth = format!("It was “{}” at {target}.", self.incident().cause.title);
-        let given = ticket.diagnosis.as_ref().map(|given| {
+        let given = ticket.diagnosis.as_ref().filter(|it| !it.cause.is_empty()).map(|given| {
             let title = ticket.causes.iter().find(|it| it.name == given.cause).map_or(&given.cause, |it| &it.title);
-            format!("You chose “{title}” at {}.", given.target)
+            match given.target.as_str() {
+                "" => format!("You chose “{title}”, but no place."),
+                target => format!("You chose “{title}” at {target}."),
+            }
         });
         let (value, sentences) = match (given, results.is_cause_right, results.is_target_right) {
             (None, ..) => ("None given", vec![truth]),

@@ -28,6 +28,11 @@ impl Saved {
         self.extras.iter().find_map(|it| if let Extra::Night(notes) = it { Some(notes) } else { None })
     }
 
+    /// Whether it is a night whose learner had not seen the post-mortem before.
+    pub fn is_first_try(&self) -> bool {
+        self.notes().is_some_and(|it| !it.is_retry)
+    }
+
     /// The unverified results of a closed incident.
     pub fn claimed_marks(&self) -> Option<Marks> {
         self.notes()?.marks

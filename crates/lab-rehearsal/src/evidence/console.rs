@@ -19,7 +19,7 @@ fn table<const N: usize>(cmdlet: &str, titles: [&str; N], rows: impl Iterator<It
     text + "\n"
 }
 
-pub(crate) fn console(world: &World) -> Option<String> {
+pub fn console(world: &World) -> Option<String> {
     let (cluster, database) = (world.cluster()?, world.database()?);
     let host = |id| world.host_name(id).to_string();
     let group = |id: GroupId| {

@@ -8,18 +8,19 @@ use lab_world::World;
 
 use super::{Evidence, WindowsEvent};
 
-/// The clock of the nodes, which is UTC. A run lies in March 2026, after the 12th, so that day and month cannot be confused.
+/// The clock of the nodes, which is UTC. A run lies within one month of 2026.
 #[derive(Clone, Copy)]
-pub(crate) struct Clock {
-    pub(crate) day: u32,
+pub struct Clock {
+    pub month: u32,
+    pub day: u32,
     /// The lab's time at midnight, in milliseconds; it may lie before the lab's start.
-    pub(crate) midnight: i64,
+    pub midnight: i64,
 }
 
 impl Clock {
     /// The first midnight, in milliseconds since 1970.
-    pub(crate) fn epoch(self) -> i64 {
-        calendar::days_from_date((2026, 3, self.day.into())) * 86_400_000
+    pub fn epoch(self) -> i64 {
+        calendar::days_from_date((2026, self.month.into(), self.day.into())) * 86_400_000
     }
 
     fn day_at(self, time: SimTime) -> i64 {
@@ -31,7 +32,7 @@ impl Clock {
     }
 
     /// `02:14:07`.
-    pub(crate) fn time(self, time: SimTime) -> String {
+    pub fn time(self, time: SimTime) -> String {
         format!("{:.8}", self.time_with_millis(time))
     }
 
@@ -42,7 +43,8 @@ impl Clock {
     fn us_date_time(self, time: SimTime) -> String {
         let hour = self.millis_of_day(time) / 3_600_000;
         format!(
-            "3/{}/2026 {}{} {}",
+            "{}/{}/2026 {}{} {}",
+            self.month,
             self.day_at(time),
             (hour + 11) % 12 + 1,
             &self.time(time)[2..],
@@ -53,7 +55,7 @@ impl Clock {
 
 /// How events were exported.
 #[derive(Clone, Copy)]
-pub(crate) enum ExportFormat {
+pub enum ExportFormat {
     /// Saved from Event Viewer as CSV.
     Viewer,
     /// `Get-WinEvent | Select-Object … | Export-Csv`.
@@ -62,7 +64,7 @@ pub(crate) enum ExportFormat {
 
 impl Evidence {
     /// An event export and a cluster.log for each node.
-    pub(crate) fn files(
+    pub fn files(
         mut self,
         world: &World,
         clock: Clock,
@@ -115,7 +117,7 @@ fn cluster_log(
     clock: Clock,
 ) -> (String, String) {
     let process = 0xe10 + 0x1c4 * world.node_of(host).map_or(0, |node| node.0);
-    let stamp = |time| format!("2026/03/{}-{}", clock.day_at(time), clock.time_with_millis(time));
+    let stamp = |time| format!("2026/{:02}/{:02}-{}", clock.month, clock.day_at(time), clock.time_with_millis(time));
     let file = LogFile { host, events, lines, thread: (process, process + 0x580), stamp: &stamp };
     (format!("{}_cluster.log", world.host_name(host)), file.text(world))
 }

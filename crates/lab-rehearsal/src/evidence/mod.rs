@@ -9,15 +9,15 @@ use lab_shell::windows_view::logs::{self, Entry, Line};
 use lab_units::HostId;
 use lab_world::event::Level;
 
-pub(crate) use console::console;
-pub(crate) use files::{Clock, ExportFormat};
+pub use console::console;
+pub use files::{Clock, ExportFormat};
 
 /// An event in the logs of Windows.
-pub(crate) struct WindowsEvent {
-    pub(crate) level: Level,
-    pub(crate) source: &'static str,
-    pub(crate) id: u32,
-    pub(crate) message: String,
+pub struct WindowsEvent {
+    pub level: Level,
+    pub source: &'static str,
+    pub id: u32,
+    pub message: String,
 }
 
 /// The routine events that an administrator exports beside the System log: a node has joined, a volume is back, and
@@ -25,15 +25,15 @@ pub(crate) struct WindowsEvent {
 const ALSO_EXPORTED: [u32; 5] = [1_061, 1_062, 5_122, 21_111, 21_502];
 
 /// The logs of all nodes.
-pub(crate) struct Evidence {
+pub struct Evidence {
     /// What is exported from the event logs.
-    pub(crate) events: Vec<(SimTime, HostId, WindowsEvent)>,
+    pub events: Vec<(SimTime, HostId, WindowsEvent)>,
     /// The events and the lines of each node's cluster.log.
     cluster_logs: Vec<(HostId, Vec<Entry>, Vec<Line>)>,
 }
 
 impl Evidence {
-    pub(crate) fn since(session: &Session, from: SimTime) -> Self {
+    pub fn since(session: &Session, from: SimTime) -> Self {
         let hosts = Vec::from_iter(session.world().node_hosts());
         let mut entries = logs::entries(session, &hosts);
         entries.retain(|it| it.time >= from);

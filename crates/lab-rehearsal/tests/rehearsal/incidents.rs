@@ -3,10 +3,10 @@
 use lab_effort::{number_in, quick_or_long};
 use lab_import::Findings;
 use lab_import::story::{Cause, Confidence, RootCause, explain, incidents};
-use lab_rehearsal::exercise::Incident;
 use lab_rehearsal::replay::Replay;
 
 use crate::noise::weathered;
+use crate::random_failures::Incident;
 use crate::round_trip::collected;
 use crate::support::{lab_after, read, replay_of};
 
@@ -17,8 +17,7 @@ fn the_first_cause_is_found_in_90_of_100_incidents_and_never_confidently_wrong()
     let incidents = quick_or_long(20, 100);
     let mut missed = [0, 0];
     for seed in first..first + incidents {
-        let Incident { files, root_cause, on, suspects, truth, .. } = Incident::new(seed);
-        assert!(suspects.contains(&on));
+        let Incident { files, root_cause, on } = Incident::new(seed);
         let is_nameless = matches!(root_cause, RootCause::WitnessLost | RootCause::StorageDown);
         let is_right =
             |cause: &Cause| cause.root_cause == root_cause && (is_nameless || cause.on == [on.as_str()]);
@@ -30,7 +29,7 @@ fn the_first_cause_is_found_in_90_of_100_incidents_and_never_confidently_wrong()
         {
             if !cause.is_some_and(is_right) {
                 missed[kind] += 1;
-                println!("{seed}: {} Not: {:?}", truth[0], cause.map(|it| &it.claim.sentence));
+                println!("{seed}: {root_cause:?} on {on}. Not: {:?}", cause.map(|it| &it.claim.sentence));
                 let is_real = |cause: &Cause| {
                     real.iter().any(|it| (it.root_cause, &it.on) == (cause.root_cause, &cause.on))
                 };
@@ -42,7 +41,7 @@ fn the_first_cause_is_found_in_90_of_100_incidents_and_never_confidently_wrong()
     assert!(missed.iter().all(|count| *count <= incidents / 10));
 }
 
-/// The exercise asks what happened first, but a story begins with the cause of the worst harm.
+/// The test asks what happened first, but a story begins with the cause of the worst harm.
 fn what_came_first(causes: &[Cause]) -> Option<&Cause> {
     causes.iter().min_by_key(|it| it.from)
 }
@@ -54,11 +53,6 @@ fn causes_in_noise(findings: &Findings, root_cause: RootCause) -> Vec<Cause> {
         .find(|story| root_cause != RootCause::Planned || !story.left.is_empty())
         .unwrap_or_default()
         .causes
-}
-
-#[test]
-fn the_same_seed_generates_the_same_incident_files() {
-    assert_eq!(Incident::new(7).files, Incident::new(7).files);
 }
 
 /// Of three nodes C falls silent; `more` are further events of A.

@@ -1,6 +1,7 @@
 //! From files to a lab, its report and its incidents. One program, because each takes seconds to link.
 
 mod accounts;
+mod autopsy;
 mod drains;
 mod event_logs;
 mod fault_matrix;
@@ -9,6 +10,7 @@ mod incidents;
 mod neutral_names;
 mod noise;
 mod plan;
+mod random_failures;
 mod random_nights;
 mod replays;
 mod replication;

@@ -7,6 +7,7 @@ mod figures;
 mod flush;
 mod frame;
 mod pages;
+mod on_call;
 pub mod panels;
 mod parts;
 mod plan;
@@ -31,7 +32,7 @@ use crate::state::panels::{Place, into_views, with_subject};
 use crate::state::shortcuts::{Press, Shortcut};
 use crate::state::store::{Store, use_store, use_whenever};
 use crate::state::ui::{Dialog, Part, SIZES, Theme, UiState};
-use crate::state::{object, route, seek};
+use crate::state::{object, places, route, seek};
 
 #[derive(Properties, Clone, PartialEq)]
 pub struct AppProps {
@@ -97,7 +98,9 @@ fn Layout(props: &AppProps) -> Html {
     let (is_simple, is_dock_open) = use_store((), |ui: &UiState, ()| (ui.simple.is_some(), ui.is_dock_open));
     // The lesson takes over from its preview in the same lab.
     let _ = use_lab((), |lab, ()| lab.is_preview());
-    let lesson = page.lab.read(|lab| lab.lesson.clone()).map(|lesson| lesson.view());
+    use_effect_with((page.clone(), use_lab((), |lab, ()| lab.is_blind())), |(page, _)| page.follow_view());
+    let handle = page.lab.read(|lab| lab.lesson.clone());
+    let (lesson, own_player) = (handle.clone().map(|it| it.view()), handle.and_then(|it| it.player()));
     let is_bare =
         lesson.is_some() || is_simple || is_presenting || is_set("ui", "embed") || is_set("nav", "off");
     let player = html! { <><TimeControls page={page.clone()} /><div class="time-row"><Fetched piece={Piece::TimeSlider} /></div></> };
@@ -108,7 +111,7 @@ fn Layout(props: &AppProps) -> Html {
         is_presenting,
         lesson,
         bar: html! { <TopBar page={page.clone()} {is_bare} /> },
-        player: (!is_bare).then_some(player),
+        player: own_player.or((!is_bare).then_some(player)),
         tree: html! { if !is_blind { <Fetched piece={Piece::Tree} /> } },
         centre: html! { <PanelTabs place={Place::Centre} label="Views" {is_bare} /> },
         side: html! { if !is_blind { <Fetched piece={Piece::Details} /> } },
@@ -146,10 +149,12 @@ fn TopBar(TopBarProps { page, is_bare }: &TopBarProps) -> Html {
         let page = page.clone();
         Callback::from(move |action| page.run_shortcut(action))
     };
+    let is_on_call = use_lab((), |lab, ()| lab.is_on_call());
     let bar = Bar {
+        place: if is_on_call { places::Place::OnCall } else { places::Place::Lab },
         scenario: scenario.into(),
         has_violation,
-        time: is_bare.then(|| html! { <TimeControls page={page.clone()} /> }),
+        time: (*is_bare && !is_on_call).then(|| html! { <TimeControls page={page.clone()} /> }),
         is_presenting,
         is_blind,
         onkey,

@@ -119,10 +119,12 @@ pub(super) fn draw_workbench(_: Piece) -> Html {
 }
 
 pub(super) fn draw_manager(_: Piece) -> Html {
-    let run = Callback::from(|line: String| {
-        current_page().iter().for_each(|page| Runner::new(page, load_shell()).run(line.clone().into()));
-    });
-    html! { <Manager {run} picture={html! { <Fetched piece={Piece::Datacenter} /> }} /> }
+    html! { <Manager run={Callback::from(run_line)} picture={html! { <Fetched piece={Piece::Datacenter} /> }} /> }
+}
+
+/// Runs a line in the console, as if it had been typed.
+pub(super) fn run_line(line: String) {
+    current_page().iter().for_each(|page| Runner::new(page, load_shell()).run(line.clone().into()));
 }
 
 pub(super) fn draw_editor(_: Piece) -> Html {

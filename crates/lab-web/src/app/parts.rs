@@ -113,6 +113,8 @@ entries! {
     editor: open_files -> OpenFiles = editor::open_files_at_prompt;
     editor: editor_panel -> DrawPiece = panels::draw_editor;
     lessons: lessons -> OpenLesson = with_late(open_lesson);
+    lessons: is_incident -> fn(&str) -> bool = lesson::is_incident;
+    on_call: on_call -> OpenLesson = with_late(crate::app::on_call::open);
     address: short_address -> fn(String) -> Resolving = crate::state::course::short_address::resolve;
     lessons: take_over -> TakeOver = with_late(lesson::take_over);
     lessons: openings -> fn() -> Vec<(&'static str, String)> = with_late(lesson::course_openings);
@@ -158,9 +160,15 @@ fn open_lesson(route: &Route, link: Option<&str>) -> Result<Option<(Lab, Vec<Str
     }
 }
 
-pub(super) async fn lessons() -> Result<OpenLesson, LoadFailed> {
+/// The code that opens the lesson or the incident in the link, or else the one in the address.
+pub(super) async fn lessons(route: Route, link: Option<String>) -> Result<OpenLesson, LoadFailed> {
     load_later_styles().await;
-    entry::lessons().await
+    let is_incident = match (route, link) {
+        (Route::Incident(_), _) => true,
+        (_, Some(link)) => entry::is_incident().await?(&link),
+        (_, None) => false,
+    };
+    if is_incident { entry::on_call().await } else { entry::lessons().await }
 }
 
 pub(super) async fn take_over() -> Result<TakeOver, LoadFailed> {

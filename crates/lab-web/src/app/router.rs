@@ -73,6 +73,7 @@ fn on_navigation() {
         Route::Front => show_front(),
         Route::Link(link) => open_run(route.clone(), TabRun::paused(link)),
         Route::Lesson(_) => open_lesson(route, None),
+        Route::Incident(_) => open_whole_lesson(route, None),
         Route::Subpage(subpage) => show_subpage(*subpage),
         Route::Figure(fragment) => show_figure(fragment.clone()),
         Route::Set(_) => show_subpage(Subpage::Course),
@@ -186,7 +187,11 @@ fn open_lesson(route: Route, link: Option<String>) {
 }
 
 fn open_whole_lesson(route: Route, link: Option<String>) {
-    open_with("lesson", LOADING_LESSON, parts::lessons(), move |open| {
+    let (what, message) = match route {
+        Route::Incident(_) => ("incident", "Loading the incident…"),
+        _ => ("lesson", LOADING_LESSON),
+    };
+    open_with(what, message, parts::lessons(route.clone(), link.clone()), move |open| {
         if let Some((lab, changes)) = open(&route, link.as_deref())? {
             enter_replayed(lab, &changes);
         }

@@ -17,6 +17,7 @@ pub(crate) mod layout;
 pub(crate) mod lesson;
 pub(crate) mod manager;
 pub(crate) mod migration;
+pub(crate) mod on_call;
 pub(crate) mod palette;
 pub(crate) mod placement;
 pub(crate) mod plan;

@@ -385,6 +385,8 @@ pub struct OutputBlock {
 pub trait ConsoleShell {
     /// The host of the remote session, if any.
     fn entered(&self) -> Option<String>;
+    /// Takes on the lab's rules for the next line: whether it is blind, and its ticket.
+    fn follow(&mut self, _lab: &Lab) {}
     /// Parses the text and starts running it.
     ///
     /// # Errors

@@ -100,6 +100,11 @@ impl Lab {
         is_blind_by_address() || self.lesson.as_ref().is_some_and(|it| it.is_blind())
     }
 
+    /// On call, time passes only with the learner's commands, and nothing can be undone.
+    pub(crate) fn is_on_call(&self) -> bool {
+        self.lesson.as_ref().is_some_and(|it| it.ticket().is_some())
+    }
+
     /// The preset and seed for an address. `None` for the front page, and for a link, which holds its own.
     pub fn start(route: &Route) -> Option<Start> {
         let for_guests =
@@ -108,6 +113,7 @@ impl Lab {
             Route::Front
             | Route::Link(_)
             | Route::Lesson(_)
+            | Route::Incident(_)
             | Route::Set(_)
             | Route::ShortAddress(_)
             | Route::Subpage(_)
@@ -181,6 +187,7 @@ impl Lab {
             Route::Link(_) if !session.is_frozen() && !is_blind_by_address() => console.note(SHARED),
             Route::Link(_)
             | Route::Lesson(_)
+            | Route::Incident(_)
             | Route::Set(_)
             | Route::ShortAddress(_)
             | Route::Subpage(_)

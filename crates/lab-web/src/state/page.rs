@@ -85,26 +85,34 @@ impl Page {
             }
             .into();
             ui.dialog = None;
-            ui.is_blind = self.lab.read(Lab::is_blind);
             ui.begin_lab(self.lab.read(|lab| lab.lesson.as_ref().map(|it| it.hidden_layers())));
             (ui.done, ui.hints) = (None, !crate::platform::switches::is_set("hints", "off"));
-            match self
-                .lab
-                .read(|lab| {
-                    lab.is_blind()
-                        .then(|| vec!["lists", "console"])
-                        .or(lab.lesson.as_ref().map(|it| it.panels()))
-                })
-                .or_else(crate::state::embed::panels)
-            {
+        });
+        self.show_panels();
+        self.lab.write(crate::state::autosave::unsent::restore);
+        self.start_pump();
+    }
+
+    /// A lesson may begin blind, and show the picture later.
+    pub(crate) fn follow_view(&self) {
+        if self.lab.read(Lab::is_blind) != self.ui.read(|ui| ui.is_blind) {
+            self.show_panels();
+        }
+    }
+
+    fn show_panels(&self) {
+        let is_blind = self.lab.read(Lab::is_blind);
+        let of_lesson = || self.lab.read(|lab| lab.lesson.as_ref().map(|it| it.panels()));
+        let panels = is_blind.then(|| vec!["lists", "console"]).or_else(of_lesson).or_else(crate::state::embed::panels);
+        self.ui.write(|ui| {
+            ui.is_blind = is_blind;
+            match panels {
                 Some(panels) => ui.show_only(&panels),
                 None => ui.show_all(),
             }
         });
-        let pause_on = self.ui.read(|ui| if ui.is_blind { PauseOn::Nothing } else { ui.pause_on });
+        let pause_on = if is_blind { PauseOn::Nothing } else { self.ui.read(|ui| ui.pause_on) };
         self.lab.write(|lab| lab.pause_on = pause_on);
-        self.lab.write(crate::state::autosave::unsent::restore);
-        self.start_pump();
     }
 
     /// Pauses the simulation and reports a violated invariant.
@@ -124,7 +132,11 @@ impl Page {
 
     /// Does what a key or a button of the bar asks for.
     pub fn run_shortcut(&self, action: Shortcut) {
-        if self.lab.read(|lab| lab.is_blind() && !action.is_blind(lab.lesson.is_some())) {
+        let is_withheld = |lab: &Lab| match lab.is_on_call() {
+            true => action != Shortcut::Help,
+            false => lab.is_blind() && !action.is_blind(lab.lesson.is_some()),
+        };
+        if self.lab.read(is_withheld) {
             return;
         }
         match action {

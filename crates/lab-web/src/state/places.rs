@@ -13,15 +13,17 @@ pub(crate) enum Place {
     Course,
     Figures,
     Lab,
+    OnCall,
     YourCluster,
     Teach,
 }
 
 /// Each place with its name and its address, in the order of the bar.
-const PLACES: [(Place, &str, &str); 5] = [
+const PLACES: [(Place, &str, &str); 6] = [
     (Place::Course, "Course", "#learn"),
     (Place::Figures, "Figures", "#figure-migration"),
     (Place::Lab, "Lab", "#free"),
+    (Place::OnCall, "On call", "#on-call"),
     (Place::YourCluster, "Your cluster", "#plan"),
     (Place::Teach, "Teach", "#teach"),
 ];
@@ -42,7 +44,9 @@ const fn page(place: Place, title: &'static str, address: &'static str, help: &'
 
 const LESSONS: SitePage = page(Place::Course, "Lessons", "#learn", "docs/how-to/learn.html");
 const EXAM: SitePage = page(Place::Course, "Take an exam", "#exam", "docs/how-to/learn.html#the-exam");
-const AUTOPSY: SitePage = page(Place::Course, "Autopsy", "#autopsy", "docs/how-to/learn.html#autopsy");
+const ON_CALL: SitePage = page(Place::OnCall, "On call", "#on-call", "docs/how-to/on-call.html");
+const SHIFT: SitePage = page(Place::OnCall, "Your shift", "#shift", "docs/how-to/on-call.html#shifts");
+const AUTOPSY: SitePage = page(Place::OnCall, "Autopsy", "#autopsy", "docs/how-to/on-call.html#autopsy");
 const PLAN: SitePage = page(Place::YourCluster, "Plan", "#plan", "docs/how-to/plan.html");
 const IMPORT: SitePage = page(Place::YourCluster, "Import", "#import", "docs/how-to/import.html");
 const TEACH: SitePage = page(Place::Teach, "Teach", "#teach", "docs/how-to/teach.html");
@@ -50,8 +54,10 @@ pub(crate) const AUTHOR: SitePage =
     page(Place::Teach, "Make an exercise", "#author", "docs/how-to/exercises.html");
 pub(crate) const MAKE_SET: SitePage =
     page(Place::Teach, "Make a set of lessons", "#make-set", "docs/how-to/exercises.html");
+pub(crate) const MAKE_SHIFT: SitePage =
+    page(Place::Teach, "Make a shift", "#make-shift", "docs/how-to/on-call.html#shifts");
 pub(crate) const MARK: SitePage = page(Place::Teach, "Mark hand-ins", "#mark", "docs/how-to/mark.html");
-const PAGES: [SitePage; 9] = [LESSONS, EXAM, AUTOPSY, PLAN, IMPORT, TEACH, AUTHOR, MAKE_SET, MARK];
+const PAGES: [SitePage; 12] = [LESSONS, EXAM, ON_CALL, SHIFT, AUTOPSY, PLAN, IMPORT, TEACH, AUTHOR, MAKE_SET, MAKE_SHIFT, MARK];
 
 impl SitePage {
     pub(crate) const fn of(subpage: Subpage) -> Self {
@@ -61,6 +67,9 @@ impl SitePage {
             Subpage::ImportPage(ImportPage::Autopsy(_)) => AUTOPSY,
             Subpage::Plan(_) => PLAN,
             Subpage::ImportPage(ImportPage::Import) => IMPORT,
+            Subpage::OnCall => ON_CALL,
+            Subpage::Shift => SHIFT,
+            Subpage::MakeShift => MAKE_SHIFT,
             Subpage::Teach => TEACH,
             Subpage::Author => AUTHOR,
             Subpage::MakeSet => MAKE_SET,
@@ -92,6 +101,7 @@ pub(crate) fn title(route: &Route) -> String {
         Route::Figure(fragment) if fragment.starts_with("lecture") => "Lecture",
         Route::Figure(_) => PLACES[Place::Figures as usize].1,
         Route::Lesson(_) | Route::Set(_) | Route::ShortAddress(_) => PLACES[Place::Course as usize].1,
+        Route::Incident(_) => PLACES[Place::OnCall as usize].1,
         _ => PLACES[Place::Lab as usize].1,
     };
     format!("{name}: Wolfpack")

@@ -29,6 +29,8 @@ pub enum Route {
     PlanRun,
     /// A lesson of the course: its name, and after a slash its variant.
     Lesson(String),
+    /// An incident of On call, by its seed; the whole fragment.
+    Incident(String),
     /// A figure with its settings, or a scene of the lecture; the whole fragment.
     Figure(String),
     /// A page without a lab.
@@ -50,6 +52,12 @@ pub enum Subpage {
     Course,
     /// Sets up an exam. The page reads from the address which one.
     Exam,
+    /// The incidents to take, and the learner's readiness.
+    OnCall,
+    /// The incidents of a shift. The page reads from the address which one.
+    Shift,
+    /// Hands out a shift.
+    MakeShift,
     /// What a trainer can do.
     Teach,
     /// Makes an exercise.
@@ -103,6 +111,10 @@ impl Route {
             "mark" => Route::Subpage(Subpage::Mark),
             "learn" => Route::Subpage(Subpage::Course),
             name if name == "exam" || name.starts_with("exam-") => Route::Subpage(Subpage::Exam),
+            "on-call" => Route::Subpage(Subpage::OnCall),
+            name if name.starts_with("on-call-") => Route::Incident(name.to_owned()),
+            name if name == "shift" || name.starts_with("shift-") => Route::Subpage(Subpage::Shift),
+            "make-shift" => Route::Subpage(Subpage::MakeShift),
             "imported" => Route::Imported,
             "import" => Route::Subpage(Subpage::ImportPage(ImportPage::Import)),
             "plan-lab" | "weak-points" => Route::Subpage(Subpage::Plan(PlanSource::OpenLab)),
@@ -137,6 +149,9 @@ impl Route {
             Route::Free => "free".into(),
             Route::Subpage(Subpage::Course) => "learn".into(),
             Route::Subpage(Subpage::Exam) => "exam".into(),
+            Route::Subpage(Subpage::OnCall) => "on-call".into(),
+            Route::Subpage(Subpage::Shift) => "shift".into(),
+            Route::Subpage(Subpage::MakeShift) => "make-shift".into(),
             Route::Subpage(Subpage::Teach) => "teach".into(),
             Route::Subpage(Subpage::Author) => "author".into(),
             Route::Subpage(Subpage::MakeSet) => "make-set".into(),
@@ -155,7 +170,7 @@ impl Route {
             Route::TwoSites => "two-sites".into(),
             Route::Designs => "designs".into(),
             Route::Room(nodes) => format!("hosts-{nodes}"),
-            Route::Link(link) | Route::Set(link) | Route::ShortAddress(link) | Route::Figure(link) => {
+            Route::Link(link) | Route::Set(link) | Route::ShortAddress(link) | Route::Figure(link) | Route::Incident(link) => {
                 link.clone()
             }
         }
@@ -246,6 +261,9 @@ mod tests {
             ("#weak-points", Route::Subpage(Subpage::Plan(PlanSource::OpenLab))),
             ("#figure-quorum&cut=2", Route::Figure("figure-quorum&cut=2".into())),
             ("#two-sites", Route::TwoSites),
+            ("#on-call", Route::Subpage(Subpage::OnCall)),
+            ("#on-call-7&work=x1.A~9f", Route::Incident("on-call-7&work=x1.A~9f".into())),
+            ("#shift-7&incidents=3", Route::Subpage(Subpage::Shift)),
             ("#hosts-65", Route::Front),
             ("#model-card", Route::Front),
             ("#s1.AbC-_~9f", Route::Link("s1.AbC-_~9f".into())),

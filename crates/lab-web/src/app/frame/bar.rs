@@ -12,6 +12,7 @@ use crate::widget::status::{Mark, dot};
 
 #[derive(Clone, PartialEq)]
 pub(crate) struct Bar {
+    pub place: Place,
     /// What is simulated: preset and era.
     pub scenario: AttrValue,
     /// The simulator's self-check has found a violated invariant.
@@ -42,7 +43,7 @@ impl Bar {
                     <button type="button" class="button plain home" onclick={self.onhome.reform(|_: MouseEvent| ())} title="To the front page">
                         { mark() }<span class="name">{ "Wolfpack" }</span>
                     </button>
-                    if self.time.is_none() { { places::links(Place::Lab) } }
+                    if self.time.is_none() { { places::links(self.place) } }
                     <h1 class="scenario" title={self.scenario.clone()}>{ &self.scenario }</h1>
                     { self.version() }
                     { tool("New cluster", Icon::Cluster, self.onchoose.clone(), "new-cluster extra").html() }

@@ -76,6 +76,7 @@ impl Runner {
     fn advance(&self) {
         while let Some((mut shell, request)) = self.lab.write(|lab| lab.console.next_line()) {
             crate::platform::crash::note_command(&request.text);
+            self.lab.read(|lab| shell.follow(lab));
             match shell.begin(request) {
                 Err(block) => self.lab.write(|lab| lab.console.on_shell_ready(shell, vec![block])),
                 Ok(()) => {

@@ -38,6 +38,11 @@ impl ConsoleShell for ShellAdapter {
         self.shell.entered().map(ToString::to_string)
     }
 
+    fn follow(&mut self, lab: &Lab) {
+        self.shell.set_blind(lab.is_blind());
+        self.shell.set_ticket(lab.lesson.as_ref().and_then(|it| it.ticket()));
+    }
+
     fn begin(&mut self, request: Request) -> Result<(), OutputBlock> {
         let (before, started) = (self.shell.before(), self.shell.start(&request.text));
         self.places = Places::of(request);
@@ -78,7 +83,7 @@ impl ConsoleShell for ShellAdapter {
     }
 
     fn restore(&mut self, lab: &Lab) -> Vec<OutputBlock> {
-        self.shell.set_blind(lab.is_blind());
+        self.follow(lab);
         self.kept.restore(&mut self.shell, lab).into_iter().collect()
     }
 

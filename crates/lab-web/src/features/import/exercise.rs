@@ -1,14 +1,13 @@
 //! The exercise: read the files of a simulated incident, name its cause, and see the truth.
 
-use lab_import::story::{RootCause, Story, explain};
-use lab_import::{Findings, Reader};
-use lab_rehearsal::exercise::Incident;
+use lab_rehearsal::Autopsy as Incident;
 use yew::prelude::*;
 
 use super::{
-    State, button, incident, open_lab, points, primary, read_state, save, save_outcome, search, switch,
+    State, button, open_lab, primary, read_state, save, save_outcome, search, switch,
     write_state,
 };
+use crate::state::prose::Prose;
 use crate::widget::form::outcome;
 
 const LINES_PER_PAGE: usize = 300;
@@ -24,19 +23,17 @@ pub(super) struct Autopsy {
 struct Work {
     file: usize,
     query: String,
-    what: Option<RootCause>,
+    what: Option<usize>,
     suspect: Option<usize>,
     hint: &'static str,
-    /// `None` until the answer is given.
-    explained: Option<(Findings, Story)>,
+    is_answered: bool,
 }
 
 /// Keeps the learner's work if this incident is already open.
 pub(super) fn begin(seed: u32) {
     write_state(|state| {
         if state.autopsy.as_ref().is_none_or(|it| it.seed != seed) {
-            state.autopsy =
-                Some(Autopsy { seed, incident: Incident::new(seed.into()), work: Work::default() });
+            state.autopsy = Incident::of(seed).ok().map(|incident| Autopsy { seed, incident, work: Work::default() });
             state.pages.clear();
         }
     });
@@ -47,19 +44,12 @@ fn update_work(how: impl FnOnce(&mut Work)) {
 }
 
 fn answer(state: &mut State) {
-    let Some(Autopsy { incident, work, .. }) = &mut state.autopsy else { return };
+    let Some(Autopsy { work, .. }) = &mut state.autopsy else { return };
     if work.what.is_none() || work.suspect.is_none() {
         work.hint = "Choose what happened and where.";
         return;
     }
-    let mut reader = Reader::default();
-    for (name, text) in &incident.files {
-        reader.open(name);
-        reader.feed(text.as_bytes());
-    }
-    let findings = reader.finish();
-    let story = explain(&findings);
-    work.explained = Some((findings, story));
+    work.is_answered = true;
     state.focus.set(Some("own-verdict"));
 }
 
@@ -67,13 +57,9 @@ pub(super) fn view(state: &State) -> Html {
     let Some(autopsy) = &state.autopsy else { return Html::default() };
     html! {
         <>
-            <p class="lead">{ &autopsy.incident.complaint }</p>
+            <section class="card ticket">{ Prose::default().text(&autopsy.incident.ticket) }</section>
             { render_evidence(state, autopsy) }
-            if let Some((findings, story)) = &autopsy.work.explained {
-                { render_solution(autopsy) }{ incident::explanation(state, findings, story, incident::quote) }
-            } else {
-                { render_form(autopsy) }
-            }
+            if autopsy.work.is_answered { { render_solution(autopsy) } } else { { render_form(autopsy) } }
         </>
     }
 }
@@ -125,13 +111,8 @@ fn render_form(Autopsy { incident, work, .. }: &Autopsy) -> Html {
     let radio = |name: &'static str, words: &str, checked: bool, onchange: Callback<Event>| {
         html! { <label class="check"><input type="radio" {name} {checked} {onchange} />{ words }</label> }
     };
-    let choices = incident.choices.iter().map(|&(it, words)| {
-        radio(
-            "what",
-            words,
-            work.what == Some(it),
-            Callback::from(move |_| update_work(|work| work.what = Some(it))),
-        )
+    let choices = incident.choices.iter().enumerate().map(|(at, it)| {
+        radio("what", &it.title, work.what == Some(at), Callback::from(move |_| update_work(|work| work.what = Some(at))))
     });
     let suspects = incident.suspects.iter().enumerate().map(|(at, name)| {
         radio(
@@ -145,7 +126,7 @@ fn render_form(Autopsy { incident, work, .. }: &Autopsy) -> Html {
         <section class="card stack">
             <h2>{ "Your answer" }</h2>
             <div class="workbench">
-                <fieldset><legend>{ "What happened first?" }</legend>{ for choices }</fieldset>
+                <fieldset><legend>{ "What was the cause?" }</legend>{ for choices }</fieldset>
                 <fieldset><legend>{ "Where?" }</legend>{ for suspects }</fieldset>
             </div>
             <div class="own-tools">{ primary(button("Check my answer", || write_state(answer))) }{ outcome(&Err(work.hint.into())) }</div>
@@ -154,15 +135,16 @@ fn render_form(Autopsy { incident, work, .. }: &Autopsy) -> Html {
 }
 
 fn render_solution(Autopsy { seed, incident, work }: &Autopsy) -> Html {
-    let suspect = work.suspect.and_then(|at| incident.suspects.get(at)).map_or("", String::as_str);
-    let (is_what, is_where) = (work.what == Some(incident.root_cause), suspect == incident.on);
+    let suspect = work.suspect.and_then(|at| incident.suspects.get(at)).cloned().unwrap_or_default();
+    let chosen = work.what.and_then(|at| incident.choices.get(at));
+    let (is_what, is_where) = (chosen.is_some_and(|it| it.name == incident.cause), incident.targets.contains(&suspect));
     let verdict = match (is_what, is_where) {
         (true, true) => "You found the cause",
         (true, false) => "Right failure, wrong location",
         (false, true) => "Right location, wrong failure",
         (false, false) => "The cause was something else",
     };
-    let what = incident.choices.iter().find(|(it, _)| Some(*it) == work.what).map_or("", |(_, words)| words);
+    let (what, mut prose) = (chosen.map_or("", |it| &it.title), Prose::default());
     let open = || {
         read_state(|state| state.autopsy.as_ref().map(|it| it.incident.session.clone()))
             .into_iter()
@@ -172,7 +154,7 @@ fn render_solution(Autopsy { seed, incident, work }: &Autopsy) -> Html {
         <section class={classes!("card", "stack", "own-question", (is_what && is_where).then_some("is-answered"))}>
             <h2 id="own-verdict" tabindex="-1">{ verdict }</h2>
             <p class="quiet">{ format!("Your answer: {} ({suspect}).", what.trim_end_matches('.')) }</p>
-            { points("What really happened", &incident.truth) }
+            <div><h3>{ "What really happened" }</h3>{ for incident.truth.iter().map(|it| prose.text(it)) }</div>
             <div class="own-tools">
                 <a class="button primary" href={format!("#autopsy-{}", seed.wrapping_add(1))}>{ "Next incident" }</a>
                 { button("Open the run", open).html() }

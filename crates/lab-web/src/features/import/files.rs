@@ -2,7 +2,6 @@
 
 use gloo::events::{EventListener, EventListenerOptions};
 use lab_import::FileReport;
-use lab_rehearsal::exercise::Incident;
 use wasm_bindgen::JsCast;
 use web_sys::{DataTransfer, Element, File, FileList, HtmlInputElement};
 use yew::prelude::*;
@@ -16,9 +15,6 @@ use crate::widget::form::value;
 use crate::widget::icon::Icon;
 use crate::widget::status::{Mark, dot};
 use crate::widget::upload;
-
-/// The exercises count from 1, so the example gives none of them away.
-const EXAMPLE_SEED: u64 = 0;
 
 /// The whole window accepts drops, because a file dropped outside a target would replace the page.
 pub(super) fn listen() {
@@ -70,7 +66,7 @@ fn add_text(text: &str) {
 }
 
 fn try_example() {
-    let example = Incident::new(EXAMPLE_SEED).files.into_iter();
+    let example = lab_rehearsal::example_files().into_iter();
     read(|files| {
         *files = example
             .map(|(name, text)| InputFile { is_example: true, ..InputFile::text(name, &text) })

@@ -7,7 +7,7 @@ use lab_lessons::{Card, Phase, Question, course};
 use yew::prelude::*;
 
 use super::lesson_state::{LessonState, Request};
-use super::prose::Prose;
+use crate::state::prose::Prose;
 use super::source::CardSource;
 use super::to_reason;
 use crate::state::course::lesson::LessonHandle as _;

@@ -367,7 +367,7 @@ impl LessonHandle for LessonState {
     }
 
     fn is_blind(&self) -> bool {
-        self.lesson().is_blind
+        self.attempt.borrow().is_blind()
     }
 
     fn hidden_layers(&self) -> Vec<Layer> {

@@ -8,7 +8,6 @@ mod owner;
 mod pane;
 mod preview;
 mod progress;
-mod prose;
 mod resume;
 mod score;
 mod source;
@@ -51,6 +50,12 @@ pub(crate) fn open_lesson(route: &Route, link: Option<&str>) -> Result<(Lab, Vec
             Ok((lab, notes))
         }
     }
+}
+
+/// Such a link is opened by On call.
+pub(crate) fn is_incident(link: &str) -> bool {
+    let lesson = Saved::read(link).ok().and_then(|saved| Lesson::read(&saved.source).ok());
+    lesson.is_some_and(|it| it.incident.is_some())
 }
 
 /// Puts the real lesson in place of its preview, unless it is there already or another lab has been opened since.

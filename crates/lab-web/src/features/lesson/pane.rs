@@ -9,7 +9,7 @@ use yew::prelude::*;
 use super::at_work::OnRealCluster;
 use super::lesson_state::{LessonState, Request, has_settled};
 use super::progress;
-use super::prose::Prose;
+use crate::state::prose::Prose;
 use super::score;
 use super::source::CardSource;
 use crate::platform::dom;

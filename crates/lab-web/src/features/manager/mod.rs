@@ -23,6 +23,7 @@ use crate::platform::pump::throttle;
 use crate::state::controls::use_cluster_picker;
 use crate::state::lab::{Lab, use_lab};
 use crate::state::store::{Store, use_store};
+use crate::state::teams::AskTeam;
 use crate::state::ui::UiState;
 use crate::widget::button::Button;
 use crate::widget::dialog::Modal;
@@ -144,7 +145,22 @@ pub(crate) fn Manager(props: &ManagerProps) -> Html {
         class: "manager-beside",
         ..Button::text("Beside the picture", ui.callback(|ui, ()| ui.is_manager_beside_picture ^= true))
     };
-    let tools = html! { <>{ for picker }if !is_blind { { beside.html() } }</> };
+    let is_asking = use_state_eq(|| false);
+    let set_asking = |is_open| {
+        let is_asking = is_asking.setter();
+        Callback::from(move |()| is_asking.set(is_open))
+    };
+    // On call, the form is beside the ticket.
+    let offers_teams = use_lab((), |lab, ()| lab.is_blind() && !lab.is_on_call());
+    let ask = Button::text("Ask another team…", set_asking(true));
+    let tools = html! { <>{ for picker }if !is_blind { { beside.html() } }if offers_teams { { ask.html() } }</> };
+    let onrequest = {
+        let (run, close) = (props.run.clone(), set_asking(false));
+        Callback::from(move |line| {
+            close.emit(());
+            run.emit(line);
+        })
+    };
     let main = match branch {
         Branch::ClusterEvents | Branch::Logs(_) => {
             let (filter, onfilter) = ((*filter).clone(), Callback::from(move |it| filter.set(it)));
@@ -169,6 +185,12 @@ pub(crate) fn Manager(props: &ManagerProps) -> Html {
             <Modal title="Actions" class="menu" open={open_menu.is_some()} at={open_menu.as_ref().map(|it| it.at)} onclose={close_menu}>
                 if let Some(menu) = &*open_menu {
                     <Menu items={Rc::new(source.read(|world| manager::menu(world, &menu.item)))} {onaction} />
+                }
+            </Modal>
+            <Modal title="Ask another team" open={*is_asking} onclose={set_asking(false)}>
+                if *is_asking {
+                    <p>{ "A team checks only what you name, and repairs what it finds. Its reply appears in the console." }</p>
+                    <AskTeam run={onrequest} />
                 }
             </Modal>
             <Modal title="Information Details" open={information.is_some()} onclose={close_information}>

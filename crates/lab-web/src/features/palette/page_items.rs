@@ -13,7 +13,7 @@ use crate::state::{panels, shortcuts};
 use crate::widget::button::Reason;
 
 /// The presets: label and URL fragment.
-const WORLDS: [(&str, &str); 22] = [
+const WORLDS: [(&str, &str); 23] = [
     ("Figure: the memory copy of a live migration", "figure-migration"),
     ("Figure: quorum", "figure-quorum"),
     ("Figure: same failure, other design", "figure-failover"),
@@ -35,6 +35,7 @@ const WORLDS: [(&str, &str); 22] = [
     ("Your cluster: import its files and logs", "import"),
     ("Plan a cluster: patching, failures and sizing", "plan"),
     ("Plan this lab: patching, sizing and weak points", "plan-lab"),
+    ("On call: take a ticket", "on-call"),
     ("Autopsy: find the cause of an incident", "autopsy"),
 ];
 

@@ -34,7 +34,7 @@ pub(super) enum Subject {
 }
 
 /// The storage key of the lab's address.
-const SITE: &str = "lab-address";
+pub(super) const SITE: &str = "lab-address";
 
 impl Subject {
     /// The storage keys of the name of its short address: once it is handed out, and before.
@@ -207,14 +207,16 @@ fn render_outputs(
     }
 }
 
+/// The text of the site's one-file lab.
+pub(super) async fn fetch_lab() -> Result<String, &'static str> {
+    let lab = site_file::fetch(Output::OneFile.name()).await.ok().and_then(|it| String::from_utf8(it).ok());
+    lab.ok_or("The site did not send wolfpack.html. Check the connection and try again.")
+}
+
 async fn write_output(output: Output, order: Order, set_status: SetStatus) {
     set_status.set(Ok(PREPARING.into()));
     let lab = match output.holds_lab() {
-        true => {
-            let lab =
-                site_file::fetch(Output::OneFile.name()).await.ok().and_then(|it| String::from_utf8(it).ok());
-            lab.ok_or("The site did not send wolfpack.html. Check the connection and try again.")
-        }
+        true => fetch_lab().await,
         false if order.site.contains("://") => Ok(String::new()),
         false if order.is_for_one_file() && output != Output::Links => Ok(String::new()),
         false => Err(

@@ -7,6 +7,7 @@ mod files;
 mod hand_out;
 mod made_set;
 pub(crate) mod make_set;
+pub(crate) mod make_shift;
 pub(crate) mod mark;
 pub(crate) mod overview;
 mod self_test;

@@ -2,16 +2,17 @@
 
 use yew::prelude::*;
 
-use crate::state::places::{AUTHOR, MAKE_SET, MARK};
+use crate::state::places::{AUTHOR, MAKE_SET, MAKE_SHIFT, MARK};
 
 /// The address, the title and the purpose of each tool.
-const TOOLS: [(&str, &str, &str); 5] = [
+const TOOLS: [(&str, &str, &str); 6] = [
     ("#lecture", "Give the lecture", "Each scene asks the class a question, and a clicker plays the answer."),
     (
         MAKE_SET.address,
         MAKE_SET.title,
         "Choose lessons, and hand them out as a link, as a SCORM package or on paper.",
     ),
+    (MAKE_SHIFT.address, MAKE_SHIFT.title, "Hand out incidents, with a different draw for each learner, and see who is ready."),
     (AUTHOR.address, AUTHOR.title, "Turn a broken cluster into a task with checks, hints and variants."),
     (
         MARK.address,

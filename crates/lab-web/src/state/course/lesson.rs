@@ -3,6 +3,7 @@
 use std::rc::Rc;
 
 use lab_session::Session;
+use lab_shell::ticket::SharedTicket;
 use lab_stage::scene::Layer;
 
 use crate::state::lab::Lab;
@@ -32,6 +33,14 @@ pub trait LessonHandle {
     /// Whether it shows only what Windows shows.
     fn is_blind(&self) -> bool {
         false
+    }
+    /// The ticket, if it is an incident.
+    fn ticket(&self) -> Option<SharedTicket> {
+        None
+    }
+    /// What stands below the lab in place of the usual controls of time.
+    fn player(self: Rc<Self>) -> Option<yew::Html> {
+        None
     }
     /// The layers that its picture leaves out.
     fn hidden_layers(&self) -> Vec<Layer> {

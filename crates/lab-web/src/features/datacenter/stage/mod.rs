@@ -1,6 +1,7 @@
 //! The stage: `lab-stage` decides what is drawn and where; this keeps it up to date and makes it selectable.
 
 pub(crate) mod plug;
+pub(crate) mod snapshot;
 pub mod svg;
 
 use std::rc::Rc;

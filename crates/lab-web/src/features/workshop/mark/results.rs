@@ -3,6 +3,7 @@
 use std::rc::Rc;
 
 use lab_charts::Table;
+use lab_incident::readiness::Readiness;
 use lab_lessons::SolutionCost;
 use lab_text::counted;
 use lab_workshop::mark::{self, ClassTable, Counts, LessonSummary, Rules, Separator};
@@ -88,6 +89,14 @@ pub(super) fn Results(ResultsProps { marked }: &ResultsProps) -> Html {
         format!("{}, {}", counted(table.learners.len(), "learner"), counted(table.lessons.len(), "lesson"));
     html! {
         <>
+            if table.has_incidents() {
+                <section class="card stack">
+                    <h2>{ "Ready for what" }</h2>
+                    { readiness(&table.readiness_sheet()) }
+                    <p class="quiet small">{ Readiness::RULE }</p>
+                    <div>{ save_button(("Save the readiness", "readiness.csv", |table| table.readiness_sheet())) }</div>
+                </section>
+            }
             <section class="card stack">
                 <div class="form-row">
                     <div class="class-title">
@@ -106,6 +115,14 @@ pub(super) fn Results(ResultsProps { marked }: &ResultsProps) -> Html {
             <Modal {title} class="class-details" open={is_open} onclose={onopen.reform(|()| None)}>{ body }</Modal>
         </>
     }
+}
+
+fn readiness(sheet: &Table) -> Html {
+    let row = |cells: &Vec<String>| {
+        html! { <tr><th scope="row">{ &cells[0] }</th>{ for cells[1..].iter().map(|cell| html! { <td>{ cell }</td> }) }</tr> }
+    };
+    let columns: Vec<&str> = sheet.header.iter().map(String::as_str).collect();
+    crate::widget::table::table("Readiness by symptom", &columns, sheet.rows.iter().map(row).collect())
 }
 
 fn setter_callback<T: 'static>(state: &UseStateHandle<T>) -> Callback<T> {

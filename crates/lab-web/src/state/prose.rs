@@ -11,12 +11,12 @@ use crate::widget::term::term;
 
 /// Draws the texts of one card.
 #[derive(Default)]
-pub(super) struct Prose {
+pub(crate) struct Prose {
     explained: Vec<&'static str>,
 }
 
 impl Prose {
-    pub(super) fn text(&mut self, text: &str) -> Html {
+    pub(crate) fn text(&mut self, text: &str) -> Html {
         numbered_blocks(text).iter().map(|(block, first)| self.block(block, *first)).collect()
     }
 
@@ -35,7 +35,7 @@ impl Prose {
         }
     }
 
-    pub(super) fn line(&mut self, text: &str) -> Html {
+    pub(crate) fn line(&mut self, text: &str) -> Html {
         let span = |(style, words): (Style, &str)| match style {
             Style::Plain => self.with_terms(words),
             Style::Code => html! { <code>{ command_text(words) }</code> },
