@@ -138,15 +138,18 @@ fn presentation_mode_enlarges_the_picture_and_offers_host_actions() {
 }
 
 /// The address of each page and view, and the panel to open there.
-const SCREENS: [(&str, &str); 14] = [
+const SCREENS: [(&str, &str); 17] = [
     ("", ""),
     ("#learn", ""),
     ("#exam", ""),
+    ("#on-call", ""),
+    ("#shift-1", ""),
     ("#autopsy", ""),
     ("#figure-quorum", ""),
     ("#plan", ""),
     ("#import", ""),
     ("#teach", ""),
+    ("#make-shift", ""),
     ("#mark", ""),
     ("#free", "datacenter"),
     ("#free", "build"),
@@ -157,7 +160,7 @@ const SCREENS: [(&str, &str); 14] = [
 
 #[test]
 fn every_page_has_the_whole_bar_at_every_size() {
-    let hidden_places = "(all => all.length !== 5 ? `${all.length} places` : all.filter((it) => {
+    let hidden_places = "(all => all.length !== 6 ? `${all.length} places` : all.filter((it) => {
             const { left, right, top, bottom } = it.getBoundingClientRect();
             return right > it.parentElement.getBoundingClientRect().right + 1 || document.elementFromPoint((left + right) / 2, (top + bottom) / 2) !== it;
         }).map((it) => it.textContent).join())([...document.querySelectorAll('.places a')].filter((it) => it.offsetWidth))";
@@ -190,6 +193,7 @@ fn each_place_has_its_own_title_and_the_lab_is_kept_while_one_is_away() {
         for (place, title) in [
             ("Course", "Lessons"),
             ("Figures", "Figures"),
+            ("On call", "On call"),
             ("Your cluster", "Plan"),
             ("Teach", "Teach"),
             ("Lab", "Lab"),

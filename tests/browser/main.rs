@@ -26,6 +26,7 @@ mod log_viewer;
 mod manager;
 mod manual;
 mod offline;
+mod on_call;
 mod palette_and_layout;
 mod plan;
 mod platform;

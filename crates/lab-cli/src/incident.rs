@@ -60,13 +60,16 @@ impl Which {
             let seed = lab_incident::parse_seed(&self.name).map_err(Error::Usage)?;
             let cause = self.cause.as_ref().map(read_cause).transpose()?;
             let cluster = self.cluster.as_ref().map(|it| it.build(None)).transpose()?;
-            return Draw { seed, cause: cause.as_ref(), cluster: cluster.as_ref() }.night().map_err(Error::Other);
+            return Draw { seed, cause: cause.as_ref(), cluster: cluster.as_ref() }
+                .night()
+                .map_err(Error::Other);
         }
         if self.cause.is_some() || self.cluster.is_some() {
             return Err(Error::Usage("a link holds its own cause and cluster; give a seed instead".into()));
         }
         let is_link = self.name.contains("x1.") && self.name.contains('~');
-        let text = if is_link { self.name.clone() } else { Input::File(self.name.clone().into()).read()?.text };
+        let text =
+            if is_link { self.name.clone() } else { Input::File(self.name.clone().into()).read()?.text };
         lab_incident::resume(&Saved::read(&text).map_err(Error::Link)?).map_err(Error::Other)
     }
 }
@@ -87,7 +90,8 @@ fn list(json: bool) -> Result<(), Error> {
     }
     let width = causes().map(|it| it.name.len()).max().unwrap_or_default();
     let group = |symptom: &Symptom| {
-        let rows: String = symptom.causes().map(|it| format!("  {:width$}  {}\n", it.name, it.title)).collect();
+        let rows: String =
+            symptom.causes().map(|it| format!("  {:width$}  {}\n", it.name, it.title)).collect();
         format!("{}: {}\n{rows}", symptom.name, symptom.title)
     };
     output::stdout(&Symptom::all().iter().map(group).collect::<String>())
@@ -95,7 +99,8 @@ fn list(json: bool) -> Result<(), Error> {
 
 fn show(night: &Night, json: bool) -> Result<(), Error> {
     let (incident, ticket) = (night.incident(), night.ticket.borrow().text.clone());
-    let (target, solution) = (night.right_targets().map_err(mistake)?.swap_remove(0), night.solution().map_err(mistake)?);
+    let (target, solution) =
+        (night.right_targets().map_err(mistake)?.swap_remove(0), night.solution().map_err(mistake)?);
     if json {
         return print_json(&json!({
             "Ticket": ticket,
@@ -152,12 +157,23 @@ fn post_mortem_text(night: &Night, post_mortem: &PostMortem) -> String {
     let mut text = format!("\nPOST-MORTEM: {}\n\n", post_mortem.headline);
     for verdict in &post_mortem.verdicts {
         let mark = if verdict.is_reached { "[x]" } else { "[ ]" };
-        text += &format!("{mark} {:<22} {}\n{}", verdict.title, verdict.value, indented(&verdict.sentences.join("\n")));
+        text += &format!(
+            "{mark} {:<22} {}\n{}",
+            verdict.title,
+            verdict.value,
+            indented(&verdict.sentences.join("\n"))
+        );
     }
     text += &format!("\n{}\n\nWHAT HAPPENED\n", plain(&post_mortem.story));
-    text.extend(post_mortem.happened.iter().map(|it| format!("    {}  {}\n", day_and_time(it.time), it.text)));
+    text.extend(
+        post_mortem.happened.iter().map(|it| format!("    {}  {}\n", day_and_time(it.time), it.text)),
+    );
     let evidence = format!("PS> {}\n{}", post_mortem.look.replace('\n', "\nPS> "), post_mortem.output);
-    text += &format!("\nWHAT WOULD HAVE SETTLED IT\n{}{}\n", indented(&evidence), indented(&plain(&post_mortem.sign)));
+    text += &format!(
+        "\nWHAT WOULD HAVE SETTLED IT\n{}{}\n",
+        indented(&evidence),
+        indented(&plain(&post_mortem.sign))
+    );
     text += &format!("THE REFERENCE REPAIR\n{}\nLOOK-ALIKES\n", indented(&post_mortem.solution));
     let look_alikes = night.incident().look_alikes.iter();
     text.extend(look_alikes.map(|it| format!("    {}: {}\n", it.cause.title, plain(&it.sign))));
@@ -169,13 +185,19 @@ fn test(files: &[Input]) -> Result<(), Error> {
     let own = Cause::all().iter().filter(|_| files.is_empty()).map(|it| (it.name.clone(), Ok(it.clone())));
     let mut result = Ok(());
     for (name, cause) in files.iter().map(|file| (file.to_string(), read_cause(file))).chain(own) {
-        let audit = |cause| Audit::of(&cause, TESTED_CLUSTERS).map_err(|error| Error::Lesson(name.clone(), error));
+        let audit =
+            |cause| Audit::of(&cause, TESTED_CLUSTERS).map_err(|error| Error::Lesson(name.clone(), error));
         match cause.and_then(audit) {
             Ok(Audit { fair, unfair, compared }) => {
-                let counts = format!("fair on {fair} of {TESTED_CLUSTERS} clusters, look-alikes told apart: {compared}");
+                let counts = format!(
+                    "fair on {fair} of {TESTED_CLUSTERS} clusters, look-alikes told apart: {compared}"
+                );
                 output::stdout(&format!("{name}: ok ({counts})\n"))?;
                 for error in unfair {
-                    output::stdout(&format!("  Drawn again: line {}, {}: {}\n", error.line, error.field, error.message))?;
+                    output::stdout(&format!(
+                        "  Drawn again: line {}, {}: {}\n",
+                        error.line, error.field, error.message
+                    ))?;
                 }
             }
             Err(error) => {

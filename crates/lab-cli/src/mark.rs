@@ -121,7 +121,10 @@ fn overwrite_error(input: &Input) -> Error {
 
 impl Request {
     fn shows_notes(&self) -> bool {
-        !matches!((self.sheet, self.csv), (Some(Sheet::Ideas | Sheet::Readiness), _) | (Some(Sheet::Class), Some(_)))
+        !matches!(
+            (self.sheet, self.csv),
+            (Some(Sheet::Ideas | Sheet::Readiness), _) | (Some(Sheet::Class), Some(_))
+        )
     }
 
     fn would_overwrite(&self, input: &Input) -> bool {

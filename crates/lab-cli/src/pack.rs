@@ -165,7 +165,11 @@ pub(crate) fn no_lab(files: &[Output]) -> Error {
 
 fn find_lab(order: &Order) -> Result<Option<String>, Error> {
     let nearest = (order.lab.is_none() && site::embedded_lab()?.is_none()).then(nearest_lab).flatten();
-    order.lab.iter().chain(&nearest.map(Input::File)).try_for_each(|it| refuse_overwriting_input(order, it))?;
+    order
+        .lab
+        .iter()
+        .chain(&nearest.map(Input::File))
+        .try_for_each(|it| refuse_overwriting_input(order, it))?;
     lab_text(order.lab.as_ref())
 }
 

@@ -40,7 +40,11 @@ pub(crate) fn work_on(
 ) -> Result<Session, Error> {
     let mut prompt = Prompt::new(console, setup);
     let Some(NamedText { name, text }) = script else { return Ok(prompt.run(greeting)?.1) };
-    prompt.console.shell.parse(text).map_err(|error| Error::Script { file: name.clone(), error: error.into() })?;
+    prompt
+        .console
+        .shell
+        .parse(text)
+        .map_err(|error| Error::Script { file: name.clone(), error: error.into() })?;
     prompt.enter(text)?;
     Ok(prompt.console.session)
 }

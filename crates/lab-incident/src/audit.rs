@@ -54,7 +54,8 @@ impl Audit {
     /// What is wrong with it.
     pub fn of_seed(seed: u32) -> Result<Self, String> {
         let mut tries = crate::Draw::of(seed).tries();
-        let (night, _) = std::iter::repeat_with(|| tries.advance()).flatten().next().expect("it never ends")?;
+        let (night, _) =
+            std::iter::repeat_with(|| tries.advance()).flatten().next().expect("it never ends")?;
         let (cause, setting) = (crate::Pick::of(seed).cause, tries.last_setting().expect("a try was made"));
         let compared = require_distinct(&night, cause, setting).map_err(|error| error.message)?;
         require_no_lazy_repair(&night).map_err(|error| error.message)?;
@@ -82,11 +83,13 @@ fn require_distinct(night: &Night, cause: &Cause, setting: &Setting) -> Result<u
 /// Even with the right diagnosis.
 fn require_no_lazy_repair(night: &Night) -> Result<(), LessonError> {
     let world = night.start().world();
-    let lazy = [("Restarting everything", restart_everything(world)), ("Asking every team", ask_every_team(world))];
+    let lazy =
+        [("Restarting everything", restart_everything(world)), ("Asking every team", ask_every_team(world))];
     let before = night.ticket.borrow().clone();
     for (what, script) in lazy {
         let target = night.right_targets()?.swap_remove(0);
-        night.ticket.borrow_mut().diagnosis = Some(Diagnosis { cause: night.incident().cause.name.clone(), target });
+        night.ticket.borrow_mut().diagnosis =
+            Some(Diagnosis { cause: night.incident().cause.name.clone(), target });
         let marks = night.results(&play(night, &script))?.marks();
         night.ticket.replace(before.clone());
         if marks.count() == Marks::ALL {
@@ -108,12 +111,15 @@ fn play(night: &Night, script: &str) -> Session {
 fn restart_everything(world: &World) -> String {
     let hosts = Vec::from_iter(world.node_hosts().map(|it| quoted(world.hosts[it].name.as_str())));
     let each = |line: &str| hosts.iter().map(|host| line.replace("HOST", host) + "\n").collect::<String>();
-    let start_roles = "Wait-Lab 5m\nGet-ClusterSharedVolume | Start-ClusterResource\nGet-ClusterGroup | Start-ClusterGroup";
+    let start_roles =
+        "Wait-Lab 5m\nGet-ClusterSharedVolume | Start-ClusterResource\nGet-ClusterGroup | Start-ClusterGroup";
     each("Stop-LabHost HOST -TurnOff") + &each("Start-LabHost HOST") + start_roles
 }
 
 fn ask_every_team(world: &World) -> String {
-    let lines = TASKS.iter().flat_map(|task| task.targets(world).into_iter().map(|(_, name)| task.line(name.as_str())));
+    let lines = TASKS
+        .iter()
+        .flat_map(|task| task.targets(world).into_iter().map(|(_, name)| task.line(name.as_str())));
     Vec::from_iter(lines).join("\n")
 }
 
@@ -124,6 +130,12 @@ fn locate(error: LessonError, cause: &Cause, incident: &str, setting: &Setting, 
     let opening = format!("```{}", error.field);
     let line = line_of(&|line| Some(line) == failed).or_else(|| line_of(&|line| line.starts_with(&opening)));
     let traits = setting.traits;
-    let place = format!("{} nodes, {}, {}, level {}", traits.nodes, traits.storage.title(), traits.version, level.name());
+    let place = format!(
+        "{} nodes, {}, {}, level {}",
+        traits.nodes,
+        traits.storage.title(),
+        traits.version,
+        level.name()
+    );
     LessonError::new(line.map_or(1, |at| at + 1), &error.field, format!("{} ({place})", error.message))
 }

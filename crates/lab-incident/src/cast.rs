@@ -29,8 +29,10 @@ pub(crate) fn draw(world: &World, rng: &mut Rng) -> Option<String> {
         VmHome::Lun(lun) => Some(lun),
         VmHome::Local(_) => None,
     };
-    let network = |role| cluster.networks.iter().find(|it| *it.1 == role).map(|it| &world.networks[*it.0].name);
-    let service = VMS.iter().find(|it| name.is(it.0)).map_or_else(|| format!("the server {name}"), |it| it.1.into());
+    let network =
+        |role| cluster.networks.iter().find(|it| *it.1 == role).map(|it| &world.networks[*it.0].name);
+    let service =
+        VMS.iter().find(|it| name.is(it.0)).map_or_else(|| format!("the server {name}"), |it| it.1.into());
     let service = Name::from(service);
     let variables = [
         ("Cluster", Some(&cluster.name)),
@@ -46,7 +48,9 @@ pub(crate) fn draw(world: &World, rng: &mut Rng) -> Option<String> {
         ("Lun", lun.map(|it| &world.luns[it].name)),
         ("Array", lun.map(|it| &world.arrays[world.luns[it].array].name)),
     ];
-    let line = |(variable, value): (&str, Option<&Name>)| format!("${variable} = {}\n", quoted(value.map_or("", Name::as_str)));
+    let line = |(variable, value): (&str, Option<&Name>)| {
+        format!("${variable} = {}\n", quoted(value.map_or("", Name::as_str)))
+    };
     let nodes: Vec<String> = world.node_hosts().map(|it| quoted(world.hosts[it].name.as_str())).collect();
     Some(format!("{}$Nodes = {}\n", variables.map(line).concat(), nodes.join(", ")))
 }

@@ -26,8 +26,10 @@ pub struct Cause {
     pub(crate) target: String,
     /// Its line among a ticket's recent changes; may be empty.
     pub(crate) change: String,
-    pub(crate) lesson: String,
-    pub(crate) source: String,
+    /// The name of the course's lesson about it; may be empty.
+    pub lesson: String,
+    /// Where it is documented; may be empty.
+    pub source: String,
     pub(crate) plant: Part,
     trigger: Option<Part>,
     constraint: Option<Part>,
@@ -43,7 +45,10 @@ impl Cause {
     /// The causes that come with the lab.
     pub fn all() -> &'static [Self] {
         static ALL: LazyLock<Vec<Cause>> = LazyLock::new(|| {
-            FILES.iter().map(|(file, text)| Cause::read(file, text).expect("a test reads every cause")).collect()
+            FILES
+                .iter()
+                .map(|(file, text)| Cause::read(file, text).expect("a test reads every cause"))
+                .collect()
         });
         &ALL
     }
@@ -71,7 +76,9 @@ impl Cause {
             level.ok_or_else(|| not_allowed(&field, "easy or medium"))
         });
         let can_be_second = match fields.field("second-fault") {
-            Some(field) if !["yes", "no"].contains(&&*field.label) => return Err(not_allowed(&field, "yes or no")),
+            Some(field) if !["yes", "no"].contains(&&*field.label) => {
+                return Err(not_allowed(&field, "yes or no"));
+            }
             field => field.is_some_and(|it| it.label == "yes"),
         };
         let cause = Self {
@@ -103,7 +110,8 @@ impl Cause {
     fn require_complete(&self) -> Read<()> {
         let refuse = |part: &Part, message| Err(LessonError::new(part.line, &part.name, message));
         if self.hints.len() != 2 {
-            let message = "A cause has two hint blocks: where to look, and the answer. Its symptom has the first hint.";
+            let message =
+                "A cause has two hint blocks: where to look, and the answer. Its symptom has the first hint.";
             Err(LessonError::new(self.hints.last().map_or(1, |it| it.line), "hint", message))
         } else if ["look", "shows", "say"].iter().any(|key| self.evidence_lines(key).is_empty()) {
             refuse(&self.evidence, "The evidence needs lines that begin with 'look:', 'shows:' and 'say:'.")

@@ -53,7 +53,10 @@ pub(crate) fn draw(traits: Traits, rng: &mut Rng) -> Design {
         witness: traits.witness,
         settings: Settings {
             storage: traits.storage,
-            share: Some(if traits.witness == WitnessKind::Cloud { "clusterwitness" } else { r"\\NAS1\Witness" }.into()),
+            share: Some(
+                if traits.witness == WitnessKind::Cloud { "clusterwitness" } else { r"\\NAS1\Witness" }
+                    .into(),
+            ),
             core_owner: Some(rng.below(count)),
             ..Settings::default()
         },

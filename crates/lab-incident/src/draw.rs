@@ -114,11 +114,21 @@ impl Tries {
             Err(why) => return Some(Err(why)),
         };
         // A given cluster stays as it is, so the cause has to change.
-        let cause = match self.cluster.is_some() && own_cause.is_none() && (self.done > 0 || !cause.needs.fit(setting.traits)) {
-            true => shuffled(&mut rng, Vec::from_iter(Cause::all())).into_iter().find(|it| it.needs.fit(setting.traits)).unwrap_or(cause),
+        let cause = match self.cluster.is_some()
+            && own_cause.is_none()
+            && (self.done > 0 || !cause.needs.fit(setting.traits))
+        {
+            true => shuffled(&mut rng, Vec::from_iter(Cause::all()))
+                .into_iter()
+                .find(|it| it.needs.fit(setting.traits))
+                .unwrap_or(cause),
             false => cause,
         };
-        let level = if cause.levels().contains(&picked.level) { picked.level } else { *choose(&mut rng, &cause.levels()) };
+        let level = if cause.levels().contains(&picked.level) {
+            picked.level
+        } else {
+            *choose(&mut rng, &cause.levels())
+        };
         self.done += 1;
         match fair_night(self.last_setting.insert(setting), &self.title, cause, level) {
             Ok(opened) => Some(Ok(opened)),
@@ -155,7 +165,11 @@ pub(crate) fn drawn_setting(cause: &Cause, rng: &mut Rng) -> Setting {
 }
 
 fn script_of(lab: &Session) -> String {
-    format!("{}\n{}\n$LabWaitPreference = $null", lab_shell::scenario::BEGIN_REPLAY, lab_shell::scenario::steps(lab).join("\n"))
+    format!(
+        "{}\n{}\n$LabWaitPreference = $null",
+        lab_shell::scenario::BEGIN_REPLAY,
+        lab_shell::scenario::steps(lab).join("\n")
+    )
 }
 
 fn setting_of(lab: &Session, cluster: String, rng: &mut Rng) -> Option<Setting> {
@@ -168,7 +182,12 @@ pub(crate) fn begin(text: &str) -> Result<(Night, Session), LessonError> {
     Night::begin(Lesson::read(text)?.into(), &Cause::choices())
 }
 
-fn fair_night(setting: &Setting, title: &str, cause: &Cause, level: Level) -> Result<(Night, Session), LessonError> {
+fn fair_night(
+    setting: &Setting,
+    title: &str,
+    cause: &Cause,
+    level: Level,
+) -> Result<(Night, Session), LessonError> {
     let (night, lab) = begin(&setting.write(title, cause, level))?;
     night.require_fair().map(|()| (night, lab))
 }

@@ -47,7 +47,8 @@ pub(crate) struct History {
 impl History {
     /// Begins on the day after `now`, or on the same day if that has hardly begun.
     pub(crate) fn draw(now: SimTime, rng: &mut Rng) -> Self {
-        let first = (now.as_millis() / 60_000) as u32 / DAY + u32::from(now.as_millis() / 60_000 % 1_440 > 360);
+        let first =
+            (now.as_millis() / 60_000) as u32 / DAY + u32::from(now.as_millis() / 60_000 % 1_440 > 360);
         let days = first..first + 2 + rng.below(2);
         let mut changes = shuffled(rng, ROUTINES.changes.iter().collect()).into_iter();
         let mut entries = Vec::new();

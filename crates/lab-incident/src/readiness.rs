@@ -53,8 +53,11 @@ impl Try {
     }
 
     fn read(line: &str) -> Option<Self> {
-        let [incident, symptom, cause, hints, marks, ..] = line.split('\t').collect::<Vec<_>>()[..] else { return None };
-        let [is_diagnosed, is_within_par, is_harmless, lasts] = <[u8; 4]>::try_from(marks.as_bytes()).ok()?.map(|it| it == b'1');
+        let [incident, symptom, cause, hints, marks, ..] = line.split('\t').collect::<Vec<_>>()[..] else {
+            return None;
+        };
+        let [is_diagnosed, is_within_par, is_harmless, lasts] =
+            <[u8; 4]>::try_from(marks.as_bytes()).ok()?.map(|it| it == b'1');
         Some(Self {
             incident: incident.parse().ok()?,
             symptom: symptom.into(),

@@ -34,7 +34,9 @@ impl Shift {
     pub fn parse(name: &str) -> Result<Self, String> {
         let mut parts = name.split('&');
         let number = parts.next().and_then(|it| parse_seed(it.strip_prefix(Self::PREFIX)?).ok());
-        let mut shift = Self::new(number.ok_or("The name of a shift begins with 'shift-' and a number, as in shift-4711.")?);
+        let mut shift = Self::new(
+            number.ok_or("The name of a shift begins with 'shift-' and a number, as in shift-4711.")?,
+        );
         for part in parts {
             let (key, value) = part.split_once('=').unwrap_or((part, ""));
             shift.set(key, value)?;
@@ -54,12 +56,17 @@ impl Shift {
             }
             "level" => self.level = Some(Level::named(value).ok_or("The level is easy, medium or hard.")?),
             "symptoms" => {
-                let unknown = |name| format!("There is no symptom '{name}'. There are: {}.", Symptom::names());
+                let unknown =
+                    |name| format!("There is no symptom '{name}'. There are: {}.", Symptom::names());
                 let value = value.replace("%2C", ",");
                 let names = value.split([',', ' ']).filter(|it| !it.is_empty());
-                self.symptoms = names.map(|it| Symptom::named(it).ok_or_else(|| unknown(it))).collect::<Result<_, _>>()?;
+                self.symptoms = names
+                    .map(|it| Symptom::named(it).ok_or_else(|| unknown(it)))
+                    .collect::<Result<_, _>>()?;
             }
-            _ => return Err(format!("A shift has no setting '{key}'. It has incidents, level and symptoms.")),
+            _ => {
+                return Err(format!("A shift has no setting '{key}'. It has incidents, level and symptoms."));
+            }
         }
         Ok(())
     }
@@ -79,18 +86,24 @@ impl Shift {
 
     /// The seeds of one learner, whom `draw` stands for. A cause repeats only when its symptom has no other.
     pub fn seeds(&self, draw: u32) -> Vec<u32> {
-        let symptoms = if self.symptoms.is_empty() { Symptom::all().iter().collect() } else { self.symptoms.clone() };
+        let symptoms =
+            if self.symptoms.is_empty() { Symptom::all().iter().collect() } else { self.symptoms.clone() };
         let symptoms = shuffled(&mut Rng::stream(self.number.into(), "shift/symptoms"), symptoms);
         let mut rng = Rng::stream(u64::from(self.number) << 32 | u64::from(draw), "shift/seeds");
         let mut seeds: Vec<u32> = Vec::new();
         for symptom in symptoms.iter().cycle().take(self.count) {
-            let uses = |cause: &crate::Cause| seeds.iter().filter(|it| Pick::of(**it).cause.name == cause.name).count();
+            let uses = |cause: &crate::Cause| {
+                seeds.iter().filter(|it| Pick::of(**it).cause.name == cause.name).count()
+            };
             // A symptom may have no cause of the wanted level.
             let level = self.level.filter(|level| symptom.causes().any(|it| it.levels().contains(level)));
-            let fitting = || symptom.causes().filter(|it| level.is_none_or(|level| it.levels().contains(&level)));
+            let fitting =
+                || symptom.causes().filter(|it| level.is_none_or(|level| it.levels().contains(&level)));
             let least = fitting().map(uses).min();
-            let due: Vec<&str> = fitting().filter(|it| Some(uses(it)) == least).map(|it| it.name.as_str()).collect();
-            let is_wanted = |pick: Pick| due.contains(&&*pick.cause.name) && level.is_none_or(|it| it == pick.level);
+            let due: Vec<&str> =
+                fitting().filter(|it| Some(uses(it)) == least).map(|it| it.name.as_str()).collect();
+            let is_wanted =
+                |pick: Pick| due.contains(&&*pick.cause.name) && level.is_none_or(|it| it == pick.level);
             seeds.extend(Pick::find_seed(rng.next_u64(), is_wanted));
         }
         seeds

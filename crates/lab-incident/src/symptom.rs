@@ -32,7 +32,10 @@ pub struct Symptom {
 impl Symptom {
     pub fn all() -> &'static [Self] {
         static ALL: LazyLock<Vec<Symptom>> = LazyLock::new(|| {
-            FILES.iter().map(|(file, text)| Symptom::read(file, text).expect("a test reads every symptom")).collect()
+            FILES
+                .iter()
+                .map(|(file, text)| Symptom::read(file, text).expect("a test reads every symptom"))
+                .collect()
         });
         &ALL
     }

@@ -46,14 +46,18 @@ impl Setting {
         let (symptom, plot) = (cause.symptom, self.plot(cause, level, &mut rng));
         let (ticket, constraint) = (choose(&mut rng, &symptom.tickets), cause.constraint());
         let changes = plot.entries.iter().filter(|it| !it.change.is_empty());
-        let changes: String = changes.map(|it| format!("- {}: {}\n", day_and_time(time_of(it.minute)), it.change)).collect();
+        let changes: String =
+            changes.map(|it| format!("- {}: {}\n", day_and_time(time_of(it.minute)), it.change)).collect();
         let retests: Vec<&Part> = cause.retest.iter().chain([&symptom.retest]).collect();
         let retest_lines: Vec<&str> = retests.iter().map(|it| it.body.as_str()).collect();
         let diagnosis = format!("Set-LabDiagnosis {} '{}'", cause.name, first_target(cause));
         let look_alike = |it: &Cause| block(&format!("look-alike {}: {}", it.name, it.title), &it.sign());
         [
             format!("---\nwolfpack: lesson 3\nkind: incident\ntitle: {title}\nview: blind\n---\n"),
-            format!("\n## {}\n\n{}\n\n**{}**\n\nRecent changes:\n\n{changes}", ticket.label, ticket.body, constraint.label),
+            format!(
+                "\n## {}\n\n{}\n\n**{}**\n\nRecent changes:\n\n{changes}",
+                ticket.label, ticket.body, constraint.label
+            ),
             block("start", &self.start(&plot)),
             block(&format!("check 4 points: {}", symptom.monitor.label), &symptom.monitor.body),
             block("incident", &self.facts(cause, level, &plot)),
@@ -94,7 +98,8 @@ impl Setting {
 
     fn add_twist(&self, cause: &Cause, plot: &mut Plot, rng: &mut Rng) {
         let minute = self.history.night - 25 - rng.below(40);
-        let is_second = |it: &&Cause| it.can_be_second && it.symptom != cause.symptom && it.needs.fit(self.traits);
+        let is_second =
+            |it: &&Cause| it.can_be_second && it.symptom != cause.symptom && it.needs.fit(self.traits);
         let seconds: Vec<&Cause> = Cause::all().iter().filter(is_second).collect();
         let is_misleading = |it: &&Cause| !it.change.is_empty() && it.needs.fit(self.traits);
         let misleading: Vec<&Cause> = cause.look_alikes().filter(is_misleading).collect();
@@ -103,7 +108,10 @@ impl Setting {
             // In a scope of its own, so that its variables do not replace those of the cause.
             plot.add(minute, &format!("& {{\n{}\n}}", second.plant.body), "");
             plot.happened.push((minute, second.plant.label.clone()));
-            plot.twist = format!("A second fault was in the logs too, but did not cause this ticket: “{}”.", second.title);
+            plot.twist = format!(
+                "A second fault was in the logs too, but did not cause this ticket: “{}”.",
+                second.title
+            );
         } else if !misleading.is_empty() {
             plot.add(minute, "", &choose(rng, &misleading).change);
             plot.twist = "The last change on the ticket looked guilty, but did no harm.".into();

@@ -9,7 +9,7 @@ use lab_session::Session;
 
 use crate::format::clause::{self, Clause};
 use crate::format::condition;
-use crate::format::lesson::{Step, Text, WrongWay};
+use crate::format::lesson::{Step, Text, View, WrongWay};
 use crate::judge::allowance::Edition;
 use crate::judge::check::Checker;
 use crate::judge::console::{Console, first_error, require_clean};
@@ -73,8 +73,11 @@ pub fn test_with_warnings(
             test_unsolved(&mut attempt, step)?;
             step.wrong_ways.iter().try_for_each(|wrong| test_wrong_way(&mut attempt, wrong))?;
             report.wrong_ways += step.wrong_ways.len();
+            if lesson.view_of(step) != View::Full {
+                test_blind(&mut attempt, step, &mut session)?;
+            }
             for script in &step.right_ways {
-                test_typed(&mut attempt, "right", script, &mut session)?;
+                test_typed(&mut attempt, &Console::of_learner(), "right", script, &mut session)?;
                 attempt.progress_mut().passed = None;
             }
             test_solution(&mut attempt, step, &mut session)?;
@@ -254,7 +257,7 @@ fn test_solution(attempt: &mut Attempt, step: &Step, session: &mut Session) -> R
     let Some(script) = step.solving_script() else {
         return Err(LessonError::new(step.checks[0].title.line, "solution", NO_SOLUTION));
     };
-    if step.solution.is_some() && test_typed(attempt, "solution", script, session).is_ok() {
+    if step.solution.is_some() && test_typed(attempt, &Console::of_learner(), "solution", script, session).is_ok() {
         return Ok(());
     }
     attempt.progress_mut().passed = None;
@@ -268,16 +271,34 @@ fn test_solution(attempt: &mut Attempt, step: &Step, session: &mut Session) -> R
     Err(LessonError::new(script.line, "solution", message))
 }
 
+/// One of the step's scripts has to work without the cmdlets that only the lab has.
+fn test_blind(attempt: &mut Attempt, step: &Step, session: &mut Session) -> Result<(), LessonError> {
+    let mut first_error = None;
+    for script in step.right_ways.iter().chain(step.solving_script()) {
+        let outcome = test_typed(attempt, &Console::blind(), "view", script, session);
+        attempt.progress_mut().passed = None;
+        match outcome {
+            Ok(()) => return Ok(()),
+            Err(error) => first_error.get_or_insert(error),
+        };
+    }
+    first_error.map_or(Ok(()), |error| {
+        let message = format!("The step is blind, so its solution or a right block has to work blind. {}", error.message);
+        Err(LessonError { message, ..error })
+    })
+}
+
 /// Types a script as it is printed, at the start of the step.
 fn test_typed(
     attempt: &mut Attempt,
+    console: &Console,
     field: &str,
     script: &Text,
     session: &mut Session,
 ) -> Result<(), LessonError> {
     attempt.restart_step(session);
     let printed = attempt.checker(session, "").fill(script)?;
-    require_clean(field, script, &Console::of_learner().run(field, &printed, session)?)?;
+    require_clean(field, script, &console.run(field, &printed, session)?)?;
     require_passed(attempt, field, script, session)
 }
 

@@ -497,9 +497,28 @@ fn a_banned_command_is_quoted_with_the_host_it_had_at_the_time() {
 }
 
 #[test]
+fn a_blind_step_needs_a_repair_that_works_blind() {
+    let lesson = include_str!("../course/220-everything-is-down.lesson.md");
+    assert_eq!(run_selftest(lesson).err(), None);
+    let error = run_selftest(&lesson.replace("Send-LabRequest Witness", "Clear-LabFault WitnessLost")).unwrap_err();
+    assert!(error.to_string().contains("Clear-LabFault is not available"), "{error}");
+}
+
+#[test]
+fn the_last_hint_of_a_broken_cluster_shows_the_picture_and_why_a_goal_is_open() {
+    let (mut attempt, session) = after_script(include_str!("../course/220-everything-is-down.lesson.md"), "");
+    for is_blind in [true, true, false] {
+        let why = attempt.look(&session, "").expect("the check runs").goals.remove(0).why;
+        assert_eq!((why.is_empty(), attempt.panels().contains(&"datacenter")), (is_blind, !is_blind));
+        attempt.hint();
+    }
+}
+
+#[test]
 fn an_unmet_goal_describes_the_failure_that_its_script_injected() {
     let lesson = include_str!("../course/310-failover-on-every-move.lesson.md");
     let (mut attempt, session) = after_script(lesson, "(Get-Cluster GUEST1).SameSubnetThreshold = 100");
+    (0..2).for_each(|_| attempt.hint());
     let why = attempt.look(&session, "").expect("the check runs").goals.remove(0).why;
     assert_eq!(why, "Tested on a copy, 60.2 s after a crash of G2: APP1 is not running.");
 }
@@ -508,6 +527,7 @@ fn an_unmet_goal_describes_the_failure_that_its_script_injected() {
 fn a_learner_who_causes_the_failure_is_told_that_it_is_tested_on_a_copy() {
     let lesson = include_str!("../course/210-node-drops-out.lesson.md");
     let (mut attempt, session) = after_script(lesson, "Disable-LabNic N1 Public; Wait-Lab 2s");
+    (0..2).for_each(|_| attempt.hint());
     let why = attempt.look(&session, "").expect("the check runs").goals.remove(0).why;
     assert_eq!(why, "Users cannot reach SQL1. You do not need to cause the failure: it is tested on a copy.");
 }

@@ -43,7 +43,8 @@ impl Autopsy {
     fn tell(night: &Night, cause: &Cause) -> Result<Self, LessonError> {
         let (lab, post_mortem) = (night.start(), night.post_mortem(night.start())?);
         // The colleague has run the test for every cause of the symptom, so the commands give nothing away.
-        let mut looks = cause.symptom.causes().map(|it| night.sighting_by(&it.look())).collect::<Result<Vec<_>, _>>()?;
+        let mut looks =
+            cause.symptom.causes().map(|it| night.sighting_by(&it.look())).collect::<Result<Vec<_>, _>>()?;
         looks.sort_by(|one, other| one.script.cmp(&other.script));
         looks.dedup();
         let entry = |it: &lab_lessons::incident::Sighting| {
@@ -53,11 +54,17 @@ impl Autopsy {
         let mut files = vec![("console.txt".to_owned(), looks.iter().map(entry).collect())];
         files.extend(Evidence::since(lab, from).files(lab.world(), CLOCK, ExportFormat::Viewer));
         let ticket = night.ticket.borrow();
-        let happened = post_mortem.happened.iter().map(|it| format!("{}: {}", day_and_time(it.time), it.text));
+        let happened =
+            post_mortem.happened.iter().map(|it| format!("{}: {}", day_and_time(it.time), it.text));
         Ok(Self {
             ticket: format!("**{}: {}**\n\n{}", day_and_time(night.opened()), night.subject, night.text),
             files,
-            choices: ticket.causes.iter().filter(|it| cause.symptom.causes().any(|own| own.name == it.name)).cloned().collect(),
+            choices: ticket
+                .causes
+                .iter()
+                .filter(|it| cause.symptom.causes().any(|own| own.name == it.name))
+                .cloned()
+                .collect(),
             suspects: ticket.targets.clone(),
             cause: cause.name.clone(),
             targets: night.right_targets()?,

@@ -188,7 +188,8 @@ impl Shell {
     /// A snapshot for [`Self::cancel`].
     pub fn before(&self) -> Before {
         let lab = self.interpreter.host::<Lab>();
-        let (kept, requests) = (lab.kept.clone(), lab.ticket.as_ref().map_or(0, |it| it.borrow().requests.len()));
+        let (kept, requests) =
+            (lab.kept.clone(), lab.ticket.as_ref().map_or(0, |it| it.borrow().requests.len()));
         drop(lab);
         Before { interpreter: self.interpreter.before(), entered: self.entered.clone(), kept, requests }
     }

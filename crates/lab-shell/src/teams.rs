@@ -204,8 +204,8 @@ impl Task {
 
     pub(crate) fn repairs(&self, world: &World, target: FaultTarget) -> Vec<Repair> {
         let active = self.faults.iter().filter(|(name, _)| world.has_fault(name, target));
-        let cleared = active
-            .map(|(name, reply)| (Command::Clear(Fault { name, target }), about(world, target, reply)));
+        let cleared =
+            active.map(|(name, reply)| (Command::Clear(Fault { name, target }), about(world, target, reply)));
         cleared.chain((self.inspect)(world, target)).collect()
     }
 
@@ -238,12 +238,14 @@ fn inspect_port(world: &World, host: HostId, nic: NicId) -> Vec<Repair> {
         repairs.push((Command::SetNicEnabled { nic, enabled: true }, reply));
     }
     for fault in world.faults.iter().filter(|fault| fault.target == FaultTarget::Nic(nic)) {
-        let reply =
-            format!("The switch port of {adapter} on {host_name} worked in one direction only. We have replaced it.");
+        let reply = format!(
+            "The switch port of {adapter} on {host_name} worked in one direction only. We have replaced it."
+        );
         repairs.push((Command::Clear(*fault), reply));
     }
     if world.adapter_options(nic).port_vlans.is_some() {
-        let reply = format!("The switch port of {adapter} on {host_name} lacked some VLANs. We have added them.");
+        let reply =
+            format!("The switch port of {adapter} on {host_name} lacked some VLANs. We have added them.");
         repairs.push((NetworkEdit::ChangeAdapter(host, nic, AdapterChange::PortVlans(None)).into(), reply));
     }
     repairs

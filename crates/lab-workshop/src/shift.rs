@@ -39,6 +39,11 @@ impl ShiftPack {
             links: draws.iter().map(|seeds| format!("#on-call-{}", seeds[at])).collect(),
         };
         let id = crc32fast::hash(self.0.name().as_bytes());
-        Package { id, title: self.0.title(), items: (0..self.0.count).map(item).collect(), solution_cost: None }
+        Package {
+            id,
+            title: self.0.title(),
+            items: (0..self.0.count).map(item).collect(),
+            solution_cost: None,
+        }
     }
 }

@@ -21,7 +21,7 @@ const MISSING_SET: &str = "#set-missing";
 /// An address, and what a visitor does there until the page has used its parts.
 type Visit = (&'static str, fn(&Tab));
 
-const VISITS: [Visit; 10] = [
+const VISITS: [Visit; 11] = [
     ("#watch", |tab| tab.wait_for_text("Pass 1")),
     ("#break", |tab| {
         wait_for_parts(tab);
@@ -47,6 +47,7 @@ const VISITS: [Visit; 10] = [
     ("#figure-two-sites", |tab| _ = tab.css(".figure-sheet [role=img]")),
     ("#lesson-moving-a-vm", |tab| _ = tab.find("region", "Story")),
     ("#learn", |tab| tab.wait_for_text("lessons done")),
+    ("#on-call-1", |tab| _ = tab.find("button", "Close the ticket")),
     (MISSING_SET, |tab| wait_for_part(tab, "address")),
     ("#import", |tab| _ = tab.css("a[download]")),
     ("", |tab| crate::plan::visit_example(tab)),

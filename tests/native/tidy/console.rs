@@ -41,7 +41,9 @@ fn every_lab_cmdlet_is_timed() {
     let lines = include_str!("../../src/bin/waits/labs.txt").lines();
     let timed: Vec<&str> = lines.filter_map(|line| line.split(' ').next()).collect();
     let own = cmdlet::all().iter().map(|it| it.name).filter(|name| cmdlet::module_of(name) == "Wolfpack");
-    let missing: Vec<&str> = own.filter(|name| !timed.contains(name)).collect();
+    // These touch only the ticket of an incident, so the size of the lab does not matter.
+    let of_ticket = ["Get-LabCause", "Get-LabHint", "Get-LabTicket", "Set-LabDiagnosis"];
+    let missing: Vec<&str> = own.filter(|name| !timed.contains(name) && !of_ticket.contains(name)).collect();
     assert!(missing.is_empty(), "add these to tests/src/bin/waits/labs.txt: {missing:?}");
 }
 

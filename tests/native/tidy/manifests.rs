@@ -180,8 +180,24 @@ const MAY_KNOW: &[(&str, &[&str])] = &[
             "lab-planner",
         ],
     ),
-    ("lab-workshop", &["lab-session", "lab-view", "lab-explain", "lab-charts", "lab-shell", "lab-lessons", "lab-incident"]),
-    ("lab-incident", &["lab-kernel", "lab-units", "lab-cluster", "lab-world", "lab-session", "lab-design", "lab-view", "lab-shell", "lab-lessons"]),
+    (
+        "lab-workshop",
+        &["lab-session", "lab-view", "lab-explain", "lab-charts", "lab-shell", "lab-lessons", "lab-incident"],
+    ),
+    (
+        "lab-incident",
+        &[
+            "lab-kernel",
+            "lab-units",
+            "lab-cluster",
+            "lab-world",
+            "lab-session",
+            "lab-design",
+            "lab-view",
+            "lab-shell",
+            "lab-lessons",
+        ],
+    ),
     ("lab-import", &["lab-encoding", "lab-units"]),
     (
         "lab-rehearsal",

@@ -16,8 +16,12 @@ use crate::import::LEVELS;
 use crate::mark::Sheet;
 
 pub(super) const COUNTS: [(&str, Counts); 2] = [("best", Counts::Best), ("last", Counts::Last)];
-pub(super) const SHEETS: [(&str, Sheet); 4] =
-    [("class", Sheet::Class), ("details", Sheet::Details), ("ideas", Sheet::Ideas), ("readiness", Sheet::Readiness)];
+pub(super) const SHEETS: [(&str, Sheet); 4] = [
+    ("class", Sheet::Class),
+    ("details", Sheet::Details),
+    ("ideas", Sheet::Ideas),
+    ("readiness", Sheet::Readiness),
+];
 
 pub(super) fn program() -> Command {
     let examples = "

@@ -28,8 +28,11 @@ pub(super) fn grammar() -> clap::Command {
                 .arg(flag("json", "Print it as one JSON object")),
             play(),
             about_incident("link", link, "\n  wolfpack incident link 7 --cause my.cause.md"),
-            command("test", test, "\n  wolfpack incident test my.cause.md")
-                .arg(positional_list("causes", "CAUSES", "Cause files, or names of causes; all causes by default")),
+            command("test", test, "\n  wolfpack incident test my.cause.md").arg(positional_list(
+                "causes",
+                "CAUSES",
+                "Cause files, or names of causes; all causes by default",
+            )),
             pack(),
         ])
 }
@@ -37,8 +40,12 @@ pub(super) fn grammar() -> clap::Command {
 fn about_incident(name: &'static str, about: &'static str, examples: &str) -> clap::Command {
     command(name, about, examples)
         .args([
-            positional("incident", "SEED", "A number from 1 to 4294967295, or the link or hand-in of an incident")
-                .required(true),
+            positional(
+                "incident",
+                "SEED",
+                "A number from 1 to 4294967295, or the link or hand-in of an incident",
+            )
+            .required(true),
             path_option("cause", "FILE", "Use this cause file, or the cause with this name"),
         ])
         .args(own_cluster())
@@ -49,10 +56,11 @@ fn play() -> clap::Command {
   wolfpack incident play 4711
   wolfpack incident play 4711 repair.ps1 --json
   wolfpack incident play 7 --hosts 3 --storage iscsi --vms 20x8GB";
-    about_incident("play", "Work on a ticket with only what Windows shows, and get its results", examples).args([
-        positional("script", "FILE.ps1", "The script to play; without it, you type at a prompt"),
-        flag("json", "End with the results as one line of JSON"),
-    ])
+    about_incident("play", "Work on a ticket with only what Windows shows, and get its results", examples)
+        .args([
+            positional("script", "FILE.ps1", "The script to play; without it, you type at a prompt"),
+            flag("json", "End with the results as one line of JSON"),
+        ])
 }
 
 fn pack() -> clap::Command {
@@ -62,7 +70,8 @@ fn pack() -> clap::Command {
         positional("shift", "NUMBER", "Any number that tells this shift from your others").required(true),
         path_option("out", "DIR", "The folder for the files").required(true),
         option("incidents", "N", "How many incidents each learner gets; one of each symptom by default"),
-        option("level", "LEVEL", "The level of all incidents; mixed by default").value_parser(Level::ALL.map(Level::name)),
+        option("level", "LEVEL", "The level of all incidents; mixed by default")
+            .value_parser(Level::ALL.map(Level::name)),
         option("symptoms", "LIST", "Names from `incident list`, with commas between them; all by default"),
         option("site", "URL", "The address at which learners open the lab"),
         path_option("lab", "FILE", "The site's wolfpack.html; release builds include it"),

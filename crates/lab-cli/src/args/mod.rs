@@ -134,7 +134,8 @@ pub(crate) fn parse(words: Vec<OsString>) -> Result<Call, Error> {
         }
     };
     let given = Given::innermost("", &matches);
-    let command = if matches.subcommand_name() == Some("incident") { given.incident()? } else { given.command()? };
+    let command =
+        if matches.subcommand_name() == Some("incident") { given.incident()? } else { given.command()? };
     let path = given.out_file()?.filter(|_| given.name != "pack");
     let out = path.map(|path| OutFile::new(path, given.encoding()?, &command.inputs())).transpose()?;
     Ok(Call { command, out })

@@ -1,6 +1,7 @@
 //! The program, run as a user runs it.
 
 mod folder;
+mod incident;
 mod logs;
 // The manual shows the output on Linux.
 #[cfg(unix)]

@@ -7,7 +7,7 @@ use lab_session::Session;
 use lab_shell::Shell;
 
 use super::{FILES, SKILLS, lessons};
-use crate::format::lesson::{Step, Text, WrongWay};
+use crate::format::lesson::{Step, Text, View, WrongWay};
 use crate::judge::attempt::without_last_wait;
 use crate::selftest::CHECK_INTERVALS;
 use crate::{Attempt, Lesson, Phase, Question, SolutionCost, chapters};
@@ -241,6 +241,19 @@ fn a_step_shows_each_panel_that_its_text_or_its_hints_name() {
         }
     }
     assert!(hidden.is_empty(), "{hidden:#?}");
+}
+
+#[test]
+fn broken_clusters_begin_blind_and_name_the_picture_only_in_their_last_hint() {
+    assert_of_lessons(|lesson| lesson.chapter != chapters::BROKEN_CLUSTERS.title || lesson.begins_blind());
+    assert_of_lessons(|lesson| {
+        let is_blind = |step: &&Step| lesson.view_of(step) == View::BlindFirst;
+        lesson.steps.iter().filter(is_blind).all(|step| {
+            let replies = step.wrong_ways.iter().map(|wrong| &wrong.reply);
+            let mut texts = step.texts.iter().chain(step.hints.first()).chain(replies);
+            texts.all(|text| panels_named(&text.text).iter().all(|panel| *panel == "console"))
+        })
+    });
 }
 
 #[test]

@@ -34,7 +34,12 @@ impl Document {
         let (source, mut document) = (normalised(text), Self::default());
         let mut lines = numbered_lines(&source);
         read_head(&mut lines, &mut |line, _, name, value| {
-            document.fields.push(Part { line, name: name.to_lowercase(), label: value.into(), ..Part::default() });
+            document.fields.push(Part {
+                line,
+                name: name.to_lowercase(),
+                label: value.into(),
+                ..Part::default()
+            });
             Ok(())
         })?;
         while let Some((line, text)) = lines.next() {
@@ -66,7 +71,8 @@ pub(crate) fn read_head(lines: Lines<'_, '_>, set_field: SetField<'_>) -> Read<u
     let fail = |line, message| Err(LessonError::new(line, "head", message));
     let is_rule = |line: &str| !line.is_empty() && line.chars().all(|letter| "-–—".contains(letter));
     if !lines.next().is_some_and(|(_, line)| is_rule(line)) {
-        let message = "The file must begin with a line of three hyphens, followed by fields such as 'title: My title'.";
+        let message =
+            "The file must begin with a line of three hyphens, followed by fields such as 'title: My title'.";
         return fail(1, message);
     }
     for (number, line) in lines {

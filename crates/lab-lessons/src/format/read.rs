@@ -6,7 +6,8 @@ use crate::format::document::{
     FENCE, Lines, Read, normalised, numbered_lines, read_block, read_head, split_key_value, split_opening,
 };
 use crate::format::lesson::{
-    Check, Hints, LAYERS, Lesson, LessonError, PANELS, Question, SolutionCost, Step, Text, Topic, View, WrongWay,
+    Check, Hints, LAYERS, Lesson, LessonError, PANELS, Question, SolutionCost, Step, Text, Topic, View,
+    WrongWay,
 };
 use crate::format::{clause, points};
 use crate::incident::Incident;
@@ -242,7 +243,12 @@ impl Step {
             ("view", _) => self.view = Some(parse_view(value)?),
             ("ask", _) => self.asked_fields = split_list(value).map(str::to_owned).collect(),
             _ if line.is_empty() => (),
-            _ => return Err(not_allowed(line, "'panels: …', 'view: …', 'ask: …', or 'speed:' with 1, 10 or 100")),
+            _ => {
+                return Err(not_allowed(
+                    line,
+                    "'panels: …', 'view: …', 'ask: …', or 'speed:' with 1, 10 or 100",
+                ));
+            }
         }
         Ok(())
     }

@@ -35,7 +35,9 @@ impl Night {
         }
         let unavoidable = damage(&self.start, reference);
         let is_avoidable = |it: &(Victim, String)| unavoidable.iter().all(|known| known.0 != it.0);
-        all.extend(damage(&self.start, &own.lab).into_iter().filter(is_avoidable).map(|(_, sentence)| sentence));
+        all.extend(
+            damage(&self.start, &own.lab).into_iter().filter(is_avoidable).map(|(_, sentence)| sentence),
+        );
         let needless = own.requests.iter().filter(|it| !it.has_found_fault).count();
         if needless > MOST_NEEDLESS_REQUESTS {
             all.push(format!("You sent other teams to check healthy parts {needless} times."));
@@ -61,7 +63,10 @@ fn damage(start: &Session, end: &Session) -> Vec<(Victim, String)> {
         if !end.world().vms.contains(vm) {
             all.push((Victim::Deleted(vm), format!("{name} was deleted.")));
         } else if reason.is_none() && lost > NOTICEABLE {
-            all.push((Victim::Interrupted(vm), format!("{name} had been healthy, and was down for {}.", span(lost))));
+            all.push((
+                Victim::Interrupted(vm),
+                format!("{name} had been healthy, and was down for {}.", span(lost)),
+            ));
         }
     }
     for host in world.node_hosts().filter(|host| end.world().node_hosts().all(|it| it != *host)) {

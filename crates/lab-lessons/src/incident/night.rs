@@ -5,8 +5,8 @@ use std::rc::Rc;
 
 use lab_kernel::SimTime;
 use lab_session::Session;
-use lab_shell::{Item, Shell};
 use lab_shell::ticket::{NamedCause, SharedTicket, Ticket};
+use lab_shell::{Item, Shell};
 use lab_world::World;
 
 use super::{Incident, Request, day_and_time};
@@ -93,10 +93,17 @@ impl Night {
             built,
             reference: OnceCell::new(),
         };
-        (night.subject, night.text) = (night.fill(&step.title)?, night.fill(&step.texts[0])?.trim().to_owned());
+        (night.subject, night.text) =
+            (night.fill(&step.title)?, night.fill(&step.texts[0])?.trim().to_owned());
         let hints = step.hints.iter().map(|hint| night.fill(hint)).collect::<Result<_, _>>()?;
         let (causes, targets) = (night.causes(known), targets(night.start.world()));
-        night.ticket.replace(Ticket { text: night.plain_ticket(), causes, targets, hints, ..Ticket::default() });
+        night.ticket.replace(Ticket {
+            text: night.plain_ticket(),
+            causes,
+            targets,
+            hints,
+            ..Ticket::default()
+        });
         let lab = night.start.clone();
         Ok((night, lab))
     }
@@ -166,7 +173,8 @@ impl Night {
     /// When a live value has a mistake.
     pub fn sighting(&self) -> Result<Sighting, LessonError> {
         let evidence = &self.incident().evidence;
-        let [script, shows, lacks] = [&evidence.look, &evidence.shows, &evidence.lacks].map(|it| self.fill(it));
+        let [script, shows, lacks] =
+            [&evidence.look, &evidence.shows, &evidence.lacks].map(|it| self.fill(it));
         Ok(Sighting { script: script?, shows: shows?, lacks: lacks? })
     }
 
@@ -217,10 +225,16 @@ impl Night {
         let plain = |text: &str| markup::spans(text).into_iter().map(|(_, words)| words).collect::<String>();
         let block = |block| match block {
             Block::Paragraph(text) | Block::Code(text) => plain(&text),
-            Block::List(items, _) => Vec::from_iter(items.iter().map(|it| format!("  {}", plain(it)))).join("\n"),
+            Block::List(items, _) => {
+                Vec::from_iter(items.iter().map(|it| format!("  {}", plain(it)))).join("\n")
+            }
         };
         let head = format!("{}, opened {}: {}", self.lesson.title, day_and_time(self.opened()), self.subject);
-        [head].into_iter().chain(markup::blocks(&self.text).into_iter().map(block)).collect::<Vec<_>>().join("\n\n")
+        [head]
+            .into_iter()
+            .chain(markup::blocks(&self.text).into_iter().map(block))
+            .collect::<Vec<_>>()
+            .join("\n\n")
     }
 }
 

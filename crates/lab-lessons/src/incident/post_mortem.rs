@@ -97,7 +97,8 @@ impl Night {
     pub fn both_branches(&self, lab: &Session) -> Result<Session, LessonError> {
         const OWN: &str = "Your night";
         const NEW_NAME: &str = "the run of a start has one branch, whose name is another";
-        let fork = SimTime::ZERO + self.opened().since(SimTime::ZERO).saturating_sub(SimDuration::from_secs(1));
+        let fork =
+            SimTime::ZERO + self.opened().since(SimTime::ZERO).saturating_sub(SimDuration::from_secs(1));
         let mut run = self.built.clone();
         let first = run.branches().pop().map(|it| it.name).unwrap_or_default();
         continue_with(&mut run, lab);
@@ -122,7 +123,8 @@ impl Night {
 
     fn lane(&self, work: &Work, alerts: Vec<Range<SimTime>>) -> Lane {
         let journal = &work.lab.journal()[..work.lab.played()];
-        let lines = if journal.len() <= MOST_ACTIONS { self.checker(&work.lab).recorded_lines() } else { Vec::new() };
+        let lines =
+            if journal.len() <= MOST_ACTIONS { self.checker(&work.lab).recorded_lines() } else { Vec::new() };
         let commands = journal.iter().zip(lines).map(|(entry, line)| Moment {
             time: entry.time,
             text: line.text,
@@ -130,7 +132,9 @@ impl Night {
         });
         // What a team did is in its reply, and is written with cmdlets that only the lab has.
         let is_of_team = |it: &Moment| {
-            work.requests.iter().any(|request| request.has_found_fault && request.sent + REQUEST_TIME == it.time)
+            work.requests
+                .iter()
+                .any(|request| request.has_found_fault && request.sent + REQUEST_TIME == it.time)
                 && it.text.split(' ').next().is_some_and(|cmdlet| cmdlet.contains("-Lab"))
         };
         let requests = work.requests.iter().map(|it| Moment {
@@ -147,7 +151,8 @@ impl Night {
         let (ticket, target) = (self.ticket.borrow(), self.right_targets()?.swap_remove(0));
         let truth = format!("It was “{}” at {target}.", self.incident().cause.title);
         let given = ticket.diagnosis.as_ref().filter(|it| !it.cause.is_empty()).map(|given| {
-            let title = ticket.causes.iter().find(|it| it.name == given.cause).map_or(&given.cause, |it| &it.title);
+            let title =
+                ticket.causes.iter().find(|it| it.name == given.cause).map_or(&given.cause, |it| &it.title);
             match given.target.as_str() {
                 "" => format!("You chose “{title}”, but no place."),
                 target => format!("You chose “{title}” at {target}."),
@@ -159,7 +164,12 @@ impl Night {
             (Some(given), true, false) => ("Wrong place", vec![given, truth]),
             (Some(given), false, _) => ("Wrong cause", vec![given, truth]),
         };
-        Ok(Verdict { title: "Diagnosis", is_reached: results.marks().is_diagnosed, value: value.into(), sentences })
+        Ok(Verdict {
+            title: "Diagnosis",
+            is_reached: results.marks().is_diagnosed,
+            value: value.into(),
+            sentences,
+        })
     }
 
     fn retest_verdict(&self, results: &Results) -> Result<Verdict, LessonError> {
@@ -169,17 +179,26 @@ impl Night {
             (true, false) => ("No", vec![trial, "The cluster failed that test.".into()]),
             (true, true) => ("Yes", vec![trial, "The cluster passed that test.".into()]),
         };
-        Ok(Verdict { title: "Does the repair last?", is_reached: results.lasts, value: value.into(), sentences })
+        Ok(Verdict {
+            title: "Does the repair last?",
+            is_reached: results.lasts,
+            value: value.into(),
+            sentences,
+        })
     }
 }
 
 fn time_verdict(results: &Results) -> Verdict {
-    let mut sentences = vec![format!("Par is {}, which includes time for the diagnosis.", minutes(results.par))];
+    let mut sentences =
+        vec![format!("Par is {}, which includes time for the diagnosis.", minutes(results.par))];
     let value = if results.is_restored {
         minutes(results.affected)
     } else {
         let hours = UNTIL_DAY_SHIFT.as_millis() / 3_600_000;
-        sentences.insert(0, format!("The trouble was left for the day shift, which counts as {hours} more hours."));
+        sentences.insert(
+            0,
+            format!("The trouble was left for the day shift, which counts as {hours} more hours."),
+        );
         "Not restored".to_owned()
     };
     Verdict { title: "Time affected", is_reached: results.marks().is_within_par, value, sentences }

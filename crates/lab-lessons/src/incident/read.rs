@@ -11,11 +11,15 @@ impl Incident {
     pub(crate) const BLOCKS: [&str; 5] = ["incident", "constraint", "retest", "evidence", "look-alike"];
 
     pub(crate) fn add_block(&mut self, kind: &str, label: Text, body: Text) -> Read {
-        let check = |label, test| clause::require_readable(kind, &test).map(|()| Check { title: label, points: 0, test });
+        let check = |label, test| {
+            clause::require_readable(kind, &test).map(|()| Check { title: label, points: 0, test })
+        };
         match kind {
             "constraint" => self.constraint = check(label, body)?,
             "retest" => self.retest = check(label, body)?,
-            "look-alike" => self.look_alikes.push(LookAlike { cause: parse_named(&label.text), sign: body.text }),
+            "look-alike" => {
+                self.look_alikes.push(LookAlike { cause: parse_named(&label.text), sign: body.text })
+            }
             _ => {
                 for (line, text) in body.lines().filter(|(_, text)| !text.is_empty()) {
                     let (key, value) = split_key_value(text).unwrap_or_default();
@@ -23,7 +27,9 @@ impl Incident {
                         "evidence" => self.set_evidence(line, &key, value),
                         _ => self.set_fact(line, &key, value),
                     };
-                    is_known.ok_or_else(|| LessonError::new(line, kind, format!("'{text}' is not understood.")))?;
+                    is_known.ok_or_else(|| {
+                        LessonError::new(line, kind, format!("'{text}' is not understood."))
+                    })?;
                 }
             }
         }

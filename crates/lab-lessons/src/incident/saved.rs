@@ -46,7 +46,8 @@ impl Night {
     /// When the run exceeds the limits of a link.
     pub fn save(&self, lab: &Session, marks: Option<Marks>) -> Result<Saved, LinkError> {
         let ticket = self.ticket.borrow();
-        let request = |it: &Request| (it.sent.as_nanos(), it.team.clone(), it.reply.clone(), it.has_found_fault);
+        let request =
+            |it: &Request| (it.sent.as_nanos(), it.team.clone(), it.reply.clone(), it.has_found_fault);
         let notes = Notes {
             requests: ticket.requests.iter().map(request).collect(),
             diagnosis: ticket.diagnosis.clone().map(|it| (it.cause, it.target)),
@@ -66,7 +67,11 @@ impl Night {
     ///
     /// # Errors
     /// A sentence that says what is wrong with the link or the incident.
-    pub fn resume(lesson: Rc<Lesson>, known: &[NamedCause], saved: &Saved) -> Result<(Self, Session), String> {
+    pub fn resume(
+        lesson: Rc<Lesson>,
+        known: &[NamedCause],
+        saved: &Saved,
+    ) -> Result<(Self, Session), String> {
         let (night, _) = Self::begin(lesson, known).map_err(to_message)?;
         night.continued(saved)
     }
@@ -88,8 +93,8 @@ impl Night {
             let ticket = &mut *self.ticket.borrow_mut();
             ticket.hints_shown = ticket.hints.len().min(saved.steps.first().map_or(0, |it| it.rungs.into()));
             ticket.requests = requests.into_iter().map(request).collect();
-            ticket.diagnosis =
-                diagnosis.map(|(cause, target)| Diagnosis { cause: printable(&cause), target: printable(&target) });
+            ticket.diagnosis = diagnosis
+                .map(|(cause, target)| Diagnosis { cause: printable(&cause), target: printable(&target) });
         }
         let lab = match &saved.run[..] {
             [] => self.start.clone(),

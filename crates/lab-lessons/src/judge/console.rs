@@ -99,10 +99,16 @@ impl Console {
         }
     }
 
-    /// A blind console that works on this ticket.
-    pub(crate) fn on_call(ticket: SharedTicket) -> Self {
+    /// The learner's console while it shows only what Windows shows.
+    pub(crate) fn blind() -> Self {
         let mut console = Self::of_learner();
         console.shell.get_mut().set_blind(true);
+        console
+    }
+
+    /// A blind console that works on this ticket.
+    pub(crate) fn on_call(ticket: SharedTicket) -> Self {
+        let mut console = Self::blind();
         console.shell.get_mut().set_ticket(Some(ticket));
         console.keeps_state = true;
         console

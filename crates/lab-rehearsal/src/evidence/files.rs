@@ -64,12 +64,7 @@ pub enum ExportFormat {
 
 impl Evidence {
     /// An event export and a cluster.log for each node.
-    pub fn files(
-        mut self,
-        world: &World,
-        clock: Clock,
-        format: ExportFormat,
-    ) -> Vec<(String, String)> {
+    pub fn files(mut self, world: &World, clock: Clock, format: ExportFormat) -> Vec<(String, String)> {
         self.events.sort_by_key(|event| event.0);
         let files_of = |(host, events, lines): &(HostId, Vec<Entry>, Vec<Line>)| {
             [self.event_export(world, *host, clock, format), cluster_log(world, *host, events, lines, clock)]
@@ -117,7 +112,8 @@ fn cluster_log(
     clock: Clock,
 ) -> (String, String) {
     let process = 0xe10 + 0x1c4 * world.node_of(host).map_or(0, |node| node.0);
-    let stamp = |time| format!("2026/{:02}/{:02}-{}", clock.month, clock.day_at(time), clock.time_with_millis(time));
+    let stamp =
+        |time| format!("2026/{:02}/{:02}-{}", clock.month, clock.day_at(time), clock.time_with_millis(time));
     let file = LogFile { host, events, lines, thread: (process, process + 0x580), stamp: &stamp };
     (format!("{}_cluster.log", world.host_name(host)), file.text(world))
 }

@@ -220,7 +220,7 @@ fn span_of(findings: &Findings, story: &Story, first: &Cause) -> (i64, i64) {
 
 /// The lab writes its own logs and reads them like the real ones, so both sides yield comparable facts.
 fn facts_of(session: &Session, window: Window) -> Vec<Fact> {
-    let clock = Clock { day: 20, midnight: window.start.as_millis() as i64 };
+    let clock = Clock { month: 3, day: 20, midnight: window.start.as_millis() as i64 };
     let mut reader = Reader::default();
     for (name, text) in
         Evidence::since(session, window.start).files(session.world(), clock, ExportFormat::Csv)

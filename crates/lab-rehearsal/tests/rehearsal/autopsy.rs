@@ -16,12 +16,16 @@ fn an_autopsy_has_the_cause_of_its_seed_and_its_files_hold_the_evidence() {
         let output = night.sighting().unwrap().output_in(&lab);
         assert!(autopsy.files.iter().any(|(_, text)| text.contains(&output)), "{seed}");
         let title = &night.incident().cause.title;
-        assert!(autopsy.files.iter().all(|(_, text)| !text.contains(title) && !text.contains("-Lab")), "{seed}");
+        assert!(
+            autopsy.files.iter().all(|(_, text)| !text.contains(title) && !text.contains("-Lab")),
+            "{seed}"
+        );
     }
 }
 
 #[test]
 fn the_example_of_the_import_is_explained_by_its_two_causes() {
-    let causes: Vec<RootCause> = explain(&read(&example_files())).causes.iter().map(|it| it.root_cause).collect();
+    let causes: Vec<RootCause> =
+        explain(&read(&example_files())).causes.iter().map(|it| it.root_cause).collect();
     assert!(causes.contains(&RootCause::WitnessLost) && causes.contains(&RootCause::PowerLost), "{causes:?}");
 }

@@ -66,7 +66,8 @@ impl Incident {
             .finish()
             .expect("every small design can be built");
         let (start, before) = (session.now(), console(session.world()).unwrap_or_default());
-        let clock = Clock { month: 3, day: 13 + rng.below(15), midnight: -i64::from(rng.below(4 * 3_600_000)) };
+        let clock =
+            Clock { month: 3, day: 13 + rng.below(15), midnight: -i64::from(rng.below(4 * 3_600_000)) };
         let mut generator = Generator { session, rng, repairs: Vec::new() };
         let (root_cause, on) = generator.play();
         let mut files = vec![("console-the-day-before.txt".into(), before)];

@@ -6,8 +6,8 @@ mod fetched;
 mod figures;
 mod flush;
 mod frame;
-mod pages;
 mod on_call;
+mod pages;
 pub mod panels;
 mod parts;
 mod plan;
@@ -98,7 +98,8 @@ fn Layout(props: &AppProps) -> Html {
     let (is_simple, is_dock_open) = use_store((), |ui: &UiState, ()| (ui.simple.is_some(), ui.is_dock_open));
     // The lesson takes over from its preview in the same lab.
     let _ = use_lab((), |lab, ()| lab.is_preview());
-    use_effect_with((page.clone(), use_lab((), |lab, ()| lab.is_blind())), |(page, _)| page.follow_view());
+    let is_blind = use_lab((), |lab, ()| lab.is_blind());
+    use_effect_with((page.clone(), is_blind), |(page, _)| page.follow_view());
     let handle = page.lab.read(|lab| lab.lesson.clone());
     let (lesson, own_player) = (handle.clone().map(|it| it.view()), handle.and_then(|it| it.player()));
     let is_bare =

@@ -9,7 +9,8 @@ use crate::state::lab::Lab;
 use crate::state::route::Route;
 use crate::widget::button::Reason;
 
-pub(super) const TOOLS: Tools = Tools { run: panels::run_line, picture: |scene| html! { <Snapshot {scene} /> } };
+pub(super) const TOOLS: Tools =
+    Tools { run: panels::run_line, picture: |scene| html! { <Snapshot {scene} /> } };
 
 pub(super) fn open(route: &Route, link: Option<&str>) -> Result<Option<(Lab, Vec<String>)>, Reason> {
     on_call::open(route, link, TOOLS).map(|lab| Some((lab, Vec::new())))

@@ -5,8 +5,8 @@ use std::cell::RefCell;
 use yew::AppHandle;
 use yew::prelude::*;
 
-use crate::features::{course, on_call};
 use crate::features::workshop::{author, make_set, make_shift, mark, overview};
+use crate::features::{course, on_call};
 use crate::platform::dom;
 use crate::state::course::lesson_set;
 use crate::state::places::SitePage;
@@ -52,7 +52,10 @@ fn Frame(props: &FrameProps) -> Html {
             Err(why) => ("These lessons cannot be opened", html! { <p role="alert">{ why }</p> }),
         },
         Subpage::Exam => (page.title, course::exam::page()),
-        Subpage::OnCall => (page.title, html! { <on_call::Overview key={props.visit.to_bits()} tools={super::on_call::TOOLS} /> }),
+        Subpage::OnCall => (
+            page.title,
+            html! { <on_call::Overview key={props.visit.to_bits()} tools={super::on_call::TOOLS} /> },
+        ),
         Subpage::Shift => (page.title, html! { <on_call::ShiftPage key={props.visit.to_bits()} /> }),
         Subpage::MakeShift => (page.title, html! { <make_shift::MakeShift /> }),
         Subpage::Teach => (page.title, overview::page()),

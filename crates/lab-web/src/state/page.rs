@@ -103,7 +103,10 @@ impl Page {
     fn show_panels(&self) {
         let is_blind = self.lab.read(Lab::is_blind);
         let of_lesson = || self.lab.read(|lab| lab.lesson.as_ref().map(|it| it.panels()));
-        let panels = is_blind.then(|| vec!["lists", "console"]).or_else(of_lesson).or_else(crate::state::embed::panels);
+        let panels = is_blind
+            .then(|| vec!["lists", "console"])
+            .or_else(of_lesson)
+            .or_else(crate::state::embed::panels);
         self.ui.write(|ui| {
             ui.is_blind = is_blind;
             match panels {

@@ -57,7 +57,8 @@ pub(crate) const MAKE_SET: SitePage =
 pub(crate) const MAKE_SHIFT: SitePage =
     page(Place::Teach, "Make a shift", "#make-shift", "docs/how-to/on-call.html#shifts");
 pub(crate) const MARK: SitePage = page(Place::Teach, "Mark hand-ins", "#mark", "docs/how-to/mark.html");
-const PAGES: [SitePage; 12] = [LESSONS, EXAM, ON_CALL, SHIFT, AUTOPSY, PLAN, IMPORT, TEACH, AUTHOR, MAKE_SET, MAKE_SHIFT, MARK];
+const PAGES: [SitePage; 12] =
+    [LESSONS, EXAM, ON_CALL, SHIFT, AUTOPSY, PLAN, IMPORT, TEACH, AUTHOR, MAKE_SET, MAKE_SHIFT, MARK];
 
 impl SitePage {
     pub(crate) const fn of(subpage: Subpage) -> Self {

@@ -170,9 +170,11 @@ impl Route {
             Route::TwoSites => "two-sites".into(),
             Route::Designs => "designs".into(),
             Route::Room(nodes) => format!("hosts-{nodes}"),
-            Route::Link(link) | Route::Set(link) | Route::ShortAddress(link) | Route::Figure(link) | Route::Incident(link) => {
-                link.clone()
-            }
+            Route::Link(link)
+            | Route::Set(link)
+            | Route::ShortAddress(link)
+            | Route::Figure(link)
+            | Route::Incident(link) => link.clone(),
         }
     }
 }

@@ -19,7 +19,8 @@ pub(crate) fn AskTeam(AskTeamProps { run }: &AskTeamProps) -> Html {
     let (name, target) = (use_state_eq(|| TASKS[0].name), use_state_eq(String::new));
     let task = Task::named(&name).unwrap_or(&TASKS[0]);
     let offers = use_lab_cached((), |lab, ()| {
-        let names = |task: &Task| task.targets(lab.session.world()).iter().map(|it| it.1.to_string()).collect();
+        let names =
+            |task: &Task| task.targets(lab.session.world()).iter().map(|it| it.1.to_string()).collect();
         TASKS.iter().map(|task| (task.name, names(task))).collect::<Vec<(&str, Vec<String>)>>()
     });
     let targets_of = |task: &Task| offers.iter().find(|it| it.0 == task.name).map_or(&[][..], |it| &it.1);
@@ -30,7 +31,9 @@ pub(crate) fn AskTeam(AskTeamProps { run }: &AskTeamProps) -> Html {
         let options: Vec<Html> = offered.map(|it| option(it.name, it.title, it.name == task.name)).collect();
         html! { if !options.is_empty() { <optgroup label={format!("{} team", tasks[0].team)}>{ options }</optgroup> } }
     };
-    let ontask = Callback::from(move |event: Event| Task::named(&value(&event)).into_iter().for_each(|it| name.set(it.name)));
+    let ontask = Callback::from(move |event: Event| {
+        Task::named(&value(&event)).into_iter().for_each(|it| name.set(it.name))
+    });
     let ontarget = Callback::from(move |event: Event| target.set(value(&event)));
     let line = task.line(&chosen);
     let send = Button::text(format!("Ask ({})", minutes(REQUEST_TIME)), run.reform(move |()| line.clone()));

@@ -13,6 +13,7 @@ pub(crate) fn oldest_version(lab: &Lab) -> (Option<WindowsVersion>, &'static str
     match lab.route {
         _ if lab.lesson.is_some() => (None, LESSON),
         Route::Lesson(_)
+        | Route::Incident(_)
         | Route::Set(_)
         | Route::ShortAddress(_)
         | Route::Subpage(_)

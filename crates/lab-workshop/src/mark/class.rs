@@ -176,7 +176,8 @@ impl Outcome {
     /// Each of the four results is worth a point. An open ticket has none yet.
     fn of_incident(work: &Saved, lesson: Rc<Lesson>) -> Result<Self, String> {
         let (night, lab) = Night::resume(lesson, &Cause::choices(), work)?;
-        let results = night.is_closed.then(|| night.results(&lab)).transpose().map_err(|error| error.to_string())?;
+        let results =
+            night.is_closed.then(|| night.results(&lab)).transpose().map_err(|error| error.to_string())?;
         let (marks, hints) = (results.map(|it| it.marks()), night.ticket.borrow().hints_shown);
         let check_points = marks.map_or(0, Marks::count);
         let step = StepResult { is_passed: night.is_closed, hints, check_points, ..StepResult::default() };

@@ -211,7 +211,8 @@ impl Lessons {
         });
         trusted.or_else(|| {
             let brought = Rc::new(Lesson::read(&saved.source).ok()?);
-            incident_match(&brought, Fit::Unverified).or_else(|| self.exam_match((*brought).clone(), Fit::Unverified))
+            incident_match(&brought, Fit::Unverified)
+                .or_else(|| self.exam_match((*brought).clone(), Fit::Unverified))
         })
     }
 

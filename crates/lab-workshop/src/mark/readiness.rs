@@ -16,11 +16,14 @@ impl ClassTable<'_> {
         let records: Vec<Record> = self.learners.iter().map(|it| self.record_of(it)).collect();
         let is_tried = |symptom: &&Symptom| records.iter().any(|it| it.readiness(symptom).tries > 0);
         let symptoms: Vec<&Symptom> = Symptom::all().iter().filter(is_tried).collect();
-        let header: Vec<&str> = ["Learner"].into_iter().chain(symptoms.iter().map(|it| it.title.as_str())).collect();
+        let header: Vec<&str> =
+            ["Learner"].into_iter().chain(symptoms.iter().map(|it| it.title.as_str())).collect();
         let row = |(learner, record): (&Learner<'_>, &Record)| {
             let cell = |symptom: &&Symptom| match record.readiness(symptom) {
                 readiness if readiness.tries == 0 => readiness.word().to_owned(),
-                readiness => format!("{} ({} of {} solved)", readiness.word(), readiness.solved, readiness.tries),
+                readiness => {
+                    format!("{} ({} of {} solved)", readiness.word(), readiness.solved, readiness.tries)
+                }
             };
             [learner.name.clone()].into_iter().chain(symptoms.iter().map(cell)).collect()
         };

@@ -4,7 +4,9 @@ mod files;
 
 use std::rc::Rc;
 
+use lab_incident::{Cause, Draw};
 use lab_lessons::exam::Exam;
+use lab_lessons::incident::Marks;
 use lab_lessons::{Attempt, Lesson, LessonSet, Member, Phase, Saved, SolutionCost};
 use lab_shell::Shell;
 
@@ -78,6 +80,28 @@ fn marked_on(lessons: Lessons, text: &str) -> Class {
 /// The rows of the class sheet.
 fn marks(class: &Class, rules: Rules) -> Vec<String> {
     class.table(rules).class_sheet().rows.iter().map(|row| row.join(",")).collect()
+}
+
+/// A closed first try at this cause, with or without its reference repair. It claims all four results.
+fn night_with(cause: &str, is_repaired: bool) -> Saved {
+    let draw = Draw { cause: Cause::named(cause), ..Draw::of(1) };
+    let ((mut night, mut lab), mut shell) = (draw.night().unwrap(), Shell::new());
+    night.equip(&mut shell);
+    if is_repaired {
+        shell.run(&night.solution().unwrap(), &mut lab);
+    }
+    night.is_closed = true;
+    let claim = Marks { is_diagnosed: true, is_within_par: true, is_harmless: true, lasts: true };
+    night.save(&lab, Some(claim)).unwrap()
+}
+
+#[test]
+fn the_readiness_of_a_class_comes_from_replays_and_not_from_claims() {
+    let first = [night_with("quarantine", true), night_with("cluster-port", true)];
+    let second = [night_with("node-power", true), night_with("quarantine", false)];
+    let class = class_of(&[], &format!("{}\n{}", course_line("P1", &first, 9), course_line("P2", &second, 9)));
+    let rows = class.table(Rules::default()).readiness_sheet().rows;
+    assert_eq!(rows, [["P1", "Ready (2 of 2 solved)"], ["P2", "Not yet (1 of 2 solved)"]]);
 }
 
 #[test]

@@ -47,7 +47,8 @@ fn list_of(names: &[String]) -> String {
 
 fn are_twins(one: &Row, other: &Row) -> bool {
     // Learners with the same symptom have had different incidents.
-    let incident = |row: &Row| row.lesson.as_ref().filter(|it| it.incident.is_some()).map(|it| it.fingerprint());
+    let incident =
+        |row: &Row| row.lesson.as_ref().filter(|it| it.incident.is_some()).map(|it| it.fingerprint());
     one.column == other.column
         && incident(one) == incident(other)
         && one.saved.as_ref().zip(other.saved.as_ref()).is_some_and(|(one, other)| one.is_same_hand_in(other))

@@ -1,7 +1,7 @@
 //! `cargo xtask waits`: times everything that a user waits for, with a small input and one about ten times as large.
 //!
 //! The arguments are the command line's program, and the names of the groups to time. A group is a lab of `labs.txt`,
-//! `figures` or `subcommands`. Times are taken from the clock, once each, so the machine should be idle.
+//! `figures`, `incidents` or `subcommands`. Times are taken from the clock, once each, so the machine should be idle.
 
 #![allow(clippy::print_stdout, clippy::print_stderr, reason = "the table is this program's result")]
 
@@ -15,6 +15,7 @@ use std::process::ExitCode;
 
 const SUBCOMMANDS: &str = "subcommands";
 const FIGURES: &str = "figures";
+const INCIDENTS: &str = "incidents";
 /// An input ten times as large may take this many times as long before its row is marked.
 const MAX_GROWTH: f64 = 15.0;
 /// Nobody notices a shorter wait, and its growth is mostly noise.
@@ -33,7 +34,7 @@ fn main() -> ExitCode {
     let mut arguments = env::args().skip(1);
     let program = PathBuf::from(arguments.next().expect("the first argument is the command line's program"));
     let groups: Vec<String> = arguments.collect();
-    let known: Vec<&str> = labs::all().map(|lab| lab.name).chain([SUBCOMMANDS, FIGURES]).collect();
+    let known: Vec<&str> = labs::all().map(|lab| lab.name).chain([SUBCOMMANDS, FIGURES, INCIDENTS]).collect();
     if let Some(group) = groups.iter().find(|it| !known.contains(&it.as_str())) {
         eprintln!("There is no group `{group}`. Groups: {}", known.join(", "));
         return ExitCode::FAILURE;
@@ -55,6 +56,7 @@ fn main() -> ExitCode {
     }
     compare(SUBCOMMANDS, "command line", [1, 10], &|scale| command_line::subcommands(&program, scale));
     compare(FIGURES, "page", [1, 10], &page::figures);
+    compare(INCIDENTS, "page", [3, 30], &page::incidents);
     print_table(rows);
     ExitCode::SUCCESS
 }

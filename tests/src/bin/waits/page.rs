@@ -52,6 +52,23 @@ pub(crate) fn figures(scale: u32) -> Timings {
     timings
 }
 
+/// Opens and closes this many incidents, after one that fetches the code.
+pub(crate) fn incidents(count: u32) -> Timings {
+    let (mut openings, mut closings) = (Vec::new(), Vec::new());
+    in_page("#on-call-9000", |tab| {
+        tab.css("#ticket-tools");
+        for seed in 9_001..=9_000 + count {
+            openings.push(time(tab, "openIncident", &[&seed.to_string()]));
+            closings.push(time(tab, "closeTicket", &[]));
+        }
+    });
+    let rows = |what: &str, mut times: Vec<f64>| {
+        times.sort_by(f64::total_cmp);
+        [("median", times.len() / 2), ("slowest", times.len() - 1)].map(|(which, at)| (format!("the {which} {what}"), times[at]))
+    };
+    [rows("new incident", openings), rows("post-mortem", closings)].concat()
+}
+
 fn in_page(address: &str, act: impl FnOnce(&Tab)) {
     in_browser_with(Setup::default(), |tab| {
         tab.resize(1920, 1080);

@@ -29,6 +29,13 @@ function fill(field, value) {
   field.dispatchEvent(new Event("input", { bubbles: true }));
 }
 
+/** @param {() => unknown} isSo @returns {Promise<number>} The time of the first frame in which it is so. */
+async function frameWhen(isSo) {
+  let now = await nextFrame();
+  while (!isSo()) now = await nextFrame();
+  return now;
+}
+
 /** Each action returns the time at which it ended. */
 const actions = {
   /** @param {string} line @param {string} done The beginning of the line's last output. */
@@ -38,8 +45,7 @@ const actions = {
     const [before, field] = [lastReport(), document.querySelector(".console-entry textarea")];
     fill(field, line);
     field.dispatchEvent(new KeyboardEvent("keydown", { key: "Enter", bubbles: true, cancelable: true }));
-    let now = await nextFrame();
-    while ([before, undefined].includes(lastReport())) now = await nextFrame();
+    const now = await frameWhen(() => ![before, undefined].includes(lastReport()));
     if (!lastReport().textContent.includes(`${done}True`)) throw new Error(reports().at(-2)?.textContent);
     // Both sizes must meet the next line at the same simulated time.
     const button = document.querySelector(".run");
@@ -55,6 +61,18 @@ const actions = {
   go(fragment) {
     location.hash = fragment;
     return idleSince();
+  },
+  /** @param {string} seed */
+  openIncident(seed) {
+    location.hash = `on-call-${seed}`;
+    return frameWhen(() => document.querySelector(".ticket")?.textContent.startsWith(`Incident ${seed} `));
+  },
+  closeTicket() {
+    // The first click only asks whether the ticket is to be closed without a repair.
+    return frameWhen(() => {
+      document.querySelector("#ticket-tools .primary")?.click();
+      return document.querySelector(".post-mortem");
+    });
   },
   maximise() {
     for (const slider of document.querySelectorAll(".knob > input[type=range]")) fill(slider, slider.max);

@@ -6,15 +6,22 @@ use crate::cmdlet::prelude::*;
 use crate::teams::{REQUEST_TIME, TASKS, Task};
 use crate::ticket::{Diagnosis, Request, SharedTicket};
 
-const NO_TICKET: &str = "ERROR: No ticket is open.\n  Take one under On call in the page, or with wolfpack incident play.";
+const NO_TICKET: &str =
+    "ERROR: No ticket is open.\n  Take one under On call in the page, or with wolfpack incident play.";
 
 pub(super) const SEND_REQUEST: Cmdlet = Cmdlet {
     name: "Send-LabRequest",
     synopsis: "Asks another team to check its equipment and repair what it finds. The reply takes ten minutes.",
     signature: &[
-        Param::new("Task", Names::Task.kind(), "What to check. Get-LabTeam lists the tasks.").at(0).required(),
-        Param::new("Target", Names::FaultTarget.kind(), "The host, network, array or VM, if the task needs one.")
-            .at(1),
+        Param::new("Task", Names::Task.kind(), "What to check. Get-LabTeam lists the tasks.")
+            .at(0)
+            .required(),
+        Param::new(
+            "Target",
+            Names::FaultTarget.kind(),
+            "The host, network, array or VM, if the task needs one.",
+        )
+        .at(1),
     ],
     changes: true,
     examples: &[Example {
@@ -71,7 +78,10 @@ pub(super) const GET_TEAM: Cmdlet = Cmdlet {
     }],
     run: Run::Now(|run| {
         let object = |task: &Task| {
-            Object::of(&TASK_VIEW).with("Team", task.team).with("Task", task.name).with("Description", task.title)
+            Object::of(&TASK_VIEW)
+                .with("Team", task.team)
+                .with("Task", task.name)
+                .with("Description", task.title)
         };
         run.emit_all(TASKS.iter().map(object));
         Ok(())
@@ -134,9 +144,13 @@ pub(super) const SET_DIAGNOSIS: Cmdlet = Cmdlet {
     synopsis: "Notes in the open ticket what caused the incident, and where. The last diagnosis counts.",
     signature: &[
         Param::new("Cause", Kind::Text, "A name from Get-LabCause.").at(0).required(),
-        Param::new("Target", Names::FaultTarget.kind(), "The host, VM, disk, network, array or cluster, or Witness.")
-            .at(1)
-            .required(),
+        Param::new(
+            "Target",
+            Names::FaultTarget.kind(),
+            "The host, VM, disk, network, array or cluster, or Witness.",
+        )
+        .at(1)
+        .required(),
     ],
     examples: &[Example { script: "Set-LabDiagnosis cluster-port HV2", output: NO_TICKET }],
     run: Run::Now(set_diagnosis),

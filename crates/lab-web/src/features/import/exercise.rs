@@ -3,10 +3,7 @@
 use lab_rehearsal::Autopsy as Incident;
 use yew::prelude::*;
 
-use super::{
-    State, button, open_lab, primary, read_state, save, save_outcome, search, switch,
-    write_state,
-};
+use super::{State, button, open_lab, primary, read_state, save, save_outcome, search, switch, write_state};
 use crate::state::prose::Prose;
 use crate::widget::form::outcome;
 
@@ -33,7 +30,8 @@ struct Work {
 pub(super) fn begin(seed: u32) {
     write_state(|state| {
         if state.autopsy.as_ref().is_none_or(|it| it.seed != seed) {
-            state.autopsy = Incident::of(seed).ok().map(|incident| Autopsy { seed, incident, work: Work::default() });
+            state.autopsy =
+                Incident::of(seed).ok().map(|incident| Autopsy { seed, incident, work: Work::default() });
             state.pages.clear();
         }
     });
@@ -112,7 +110,12 @@ fn render_form(Autopsy { incident, work, .. }: &Autopsy) -> Html {
         html! { <label class="check"><input type="radio" {name} {checked} {onchange} />{ words }</label> }
     };
     let choices = incident.choices.iter().enumerate().map(|(at, it)| {
-        radio("what", &it.title, work.what == Some(at), Callback::from(move |_| update_work(|work| work.what = Some(at))))
+        radio(
+            "what",
+            &it.title,
+            work.what == Some(at),
+            Callback::from(move |_| update_work(|work| work.what = Some(at))),
+        )
     });
     let suspects = incident.suspects.iter().enumerate().map(|(at, name)| {
         radio(
@@ -137,7 +140,8 @@ fn render_form(Autopsy { incident, work, .. }: &Autopsy) -> Html {
 fn render_solution(Autopsy { seed, incident, work }: &Autopsy) -> Html {
     let suspect = work.suspect.and_then(|at| incident.suspects.get(at)).cloned().unwrap_or_default();
     let chosen = work.what.and_then(|at| incident.choices.get(at));
-    let (is_what, is_where) = (chosen.is_some_and(|it| it.name == incident.cause), incident.targets.contains(&suspect));
+    let (is_what, is_where) =
+        (chosen.is_some_and(|it| it.name == incident.cause), incident.targets.contains(&suspect));
     let verdict = match (is_what, is_where) {
         (true, true) => "You found the cause",
         (true, false) => "Right failure, wrong location",

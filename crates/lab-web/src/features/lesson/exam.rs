@@ -7,12 +7,12 @@ use lab_lessons::{Card, Phase, Question, course};
 use yew::prelude::*;
 
 use super::lesson_state::{LessonState, Request};
-use crate::state::prose::Prose;
 use super::source::CardSource;
 use super::to_reason;
 use crate::state::course::lesson::LessonHandle as _;
 use crate::state::course::lesson_set;
 use crate::state::page::Page;
+use crate::state::prose::Prose;
 use crate::state::ui::{Dialog, UiState};
 use crate::widget::button::{Button, Weight};
 use crate::widget::question::{points, words};

@@ -153,7 +153,8 @@ pub(crate) fn Manager(props: &ManagerProps) -> Html {
     // On call, the form is beside the ticket.
     let offers_teams = use_lab((), |lab, ()| lab.is_blind() && !lab.is_on_call());
     let ask = Button::text("Ask another team…", set_asking(true));
-    let tools = html! { <>{ for picker }if !is_blind { { beside.html() } }if offers_teams { { ask.html() } }</> };
+    let tools =
+        html! { <>{ for picker }if !is_blind { { beside.html() } }if offers_teams { { ask.html() } }</> };
     let onrequest = {
         let (run, close) = (props.run.clone(), set_asking(false));
         Callback::from(move |line| {

@@ -26,7 +26,11 @@ pub(super) fn Clock(NightProps { state }: &NightProps) -> Html {
     let (time, alert) = (use_lab((), |lab, ()| day_and_time(lab.session.now())), use_alert(state));
     let run = state.tools.run;
     let wait = |minutes: u32| {
-        Button::text(format!("Wait {minutes} min"), Callback::from(move |()| run(format!("Wait-Lab {minutes}m")))).html()
+        Button::text(
+            format!("Wait {minutes} min"),
+            Callback::from(move |()| run(format!("Wait-Lab {minutes}m"))),
+        )
+        .html()
     };
     html! {
         <div class="night-clock">

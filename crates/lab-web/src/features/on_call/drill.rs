@@ -16,7 +16,8 @@ use crate::state::page::current_page;
 use crate::state::route::{self, Route};
 use crate::state::store::Store;
 
-pub(super) const IS_GONE: &str = "This tab holds no drill. Open your cluster in the lab, and then start one under On call.";
+pub(super) const IS_GONE: &str =
+    "This tab holds no drill. Open your cluster in the lab, and then start one under On call.";
 
 thread_local! {
     /// The cluster of the last drill, whose lab that drill has replaced.
@@ -32,7 +33,10 @@ pub(super) fn route() -> Route {
 
 /// The cluster of the open lab, or else that of the last drill.
 pub(super) fn cluster() -> Option<Rc<Session>> {
-    let of_lab = |lab: &Lab| (lab.lesson.is_none() && lab.session.world().cluster().is_some()).then(|| Rc::new(lab.session.clone()));
+    let of_lab = |lab: &Lab| {
+        (lab.lesson.is_none() && lab.session.world().cluster().is_some())
+            .then(|| Rc::new(lab.session.clone()))
+    };
     current_page()?.lab.read(of_lab).or_else(|| CLUSTER.with_borrow(Clone::clone))
 }
 

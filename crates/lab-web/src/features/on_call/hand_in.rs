@@ -22,7 +22,8 @@ pub(super) fn HandInDialog(NightProps { state }: &NightProps) -> Html {
     });
     let (title, points) = (state.title(), state.marks().map_or(0, Marks::count));
     let make = Callback::from(move |name: String| {
-        HandIn::new((*work).clone()?, &name, &title, points, &route::site()).map_err(|error| error.to_string())
+        HandIn::new((*work).clone()?, &name, &title, points, &route::site())
+            .map_err(|error| error.to_string())
     });
     let onsave = Callback::from(|(file, text): (String, String)| downloads::save(&file, "text/plain", &text));
     html! { <div class="stack wizard-field"><HandInForm {make} {onsave} /></div> }
@@ -55,9 +56,11 @@ pub(super) fn Bundle(BundleProps { title, attempts }: &BundleProps) -> Html {
     });
     let (title, count, status) = (title.clone(), attempts.len(), saved.setter());
     let make = Callback::from(move |name: String| {
-        HandIn::of_course((*bundle).clone(), &name, &title, count, &route::site()).map_err(|error| error.to_string())
+        HandIn::of_course((*bundle).clone(), &name, &title, count, &route::site())
+            .map_err(|error| error.to_string())
     });
-    let onsave = Callback::from(move |(file, text): (String, String)| status.set(save(&file, text.as_bytes())));
+    let onsave =
+        Callback::from(move |(file, text): (String, String)| status.set(save(&file, text.as_bytes())));
     let ontoggle = {
         let is_open = is_open.clone();
         Callback::from(move |_: Event| is_open.set(!*is_open))

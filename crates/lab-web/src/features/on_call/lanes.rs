@@ -22,7 +22,8 @@ pub(super) fn view(post_mortem: &PostMortem, opened: SimTime) -> Html {
             let end = if it.end == lane.end { until } else { it.end };
             html! { <rect class="night-alert" x={share(it.start)} width={share(from + end.since(it.start))} y="7" height="10" /> }
         };
-        let mark = |it: &Moment| html! { <rect class="night-mark" x={share(it.time)} width="2" height="24" /> };
+        let mark =
+            |it: &Moment| html! { <rect class="night-mark" x={share(it.time)} width="2" height="24" /> };
         html! {
             <>
                 <dt>{ title }</dt>
@@ -60,7 +61,11 @@ fn periods(lane: &Lane) -> String {
 
 fn moments(all: &[Moment], clock: fn(SimTime) -> String) -> Html {
     let item = |it: &Moment| {
-        let text = if it.is_command { html! { <code>{ command_text(&it.text) }</code> } } else { html! { <span>{ &it.text }</span> } };
+        let text = if it.is_command {
+            html! { <code>{ command_text(&it.text) }</code> }
+        } else {
+            html! { <span>{ &it.text }</span> }
+        };
         html! { <li><time>{ clock(it.time) }</time>{ text }</li> }
     };
     html! { if !all.is_empty() { <ol>{ for all.iter().map(item) }</ol> } }

@@ -65,15 +65,22 @@ pub(crate) fn open(route: &Route, link: Option<&str>, tools: Tools) -> Result<La
         let fragment = route.fragment();
         let rest = fragment.trim_start_matches(PREFIX);
         let (seed, work) = rest.split_once("&work=").unwrap_or((rest, ""));
-        let seed = if *route == drill::route() { Err(drill::IS_GONE.into()) } else { lab_incident::parse_seed(seed) };
+        let seed = if *route == drill::route() {
+            Err(drill::IS_GONE.into())
+        } else {
+            lab_incident::parse_seed(seed)
+        };
         let seed = seed.map_err(to_reason)?;
         return match stored(&|title, _| lab_incident::seed_of_title(title) == Some(seed)) {
             Some(link) => open(route, Some(&link), tools),
-            None => draw(seed, work).map(|opened| enter(opened, &Saved::default(), route, tools)).map_err(to_reason),
+            None => draw(seed, work)
+                .map(|opened| enter(opened, &Saved::default(), route, tools))
+                .map_err(to_reason),
         };
     };
     let saved = Saved::read(link).map_err(to_reason)?;
-    let is_attempt = |link: &str| Saved::read(link).is_ok_and(|it| it.fingerprint == saved.fingerprint && !it.is_fresh());
+    let is_attempt =
+        |link: &str| Saved::read(link).is_ok_and(|it| it.fingerprint == saved.fingerprint && !it.is_fresh());
     if let Some(begun) = saved.is_fresh().then(|| stored(&|_, link| is_attempt(link))).flatten() {
         return open(route, Some(&begun), tools);
     }

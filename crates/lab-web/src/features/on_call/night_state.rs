@@ -50,7 +50,9 @@ pub(super) struct NightProps {
 
 impl NightState {
     pub(super) fn new(night: Night, saved: &Saved, lab: &Lab, tools: Tools) -> Self {
-        let post_mortem = night.is_closed.then(|| night.post_mortem(&lab.session).map(Rc::new).map_err(|it| it.to_string()));
+        let post_mortem = night
+            .is_closed
+            .then(|| night.post_mortem(&lab.session).map(Rc::new).map_err(|it| it.to_string()));
         let is_in_address = !saved.source.is_empty() || !night.is_retry && lab.route != super::drill::route();
         let mut state = Self {
             seconds_at_close: night.is_closed.then_some(saved.seconds).into(),

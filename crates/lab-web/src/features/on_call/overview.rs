@@ -15,8 +15,14 @@ use crate::widget::table::table;
 
 const STEPS: [(&str, &str); 3] = [
     ("Look", "You have Failover Cluster Manager, the event logs and PowerShell. Looking is free."),
-    ("Repair", "Time passes when you act or wait. Cables, arrays and the directory belong to other teams, who take ten minutes."),
-    ("Learn", "Name the cause and close the ticket. The post-mortem shows the true picture, and what would have settled it."),
+    (
+        "Repair",
+        "Time passes when you act or wait. Cables, arrays and the directory belong to other teams, who take ten minutes.",
+    ),
+    (
+        "Learn",
+        "Name the cause and close the ticket. The post-mortem shows the true picture, and what would have settled it.",
+    ),
 ];
 
 #[derive(Properties, PartialEq)]
@@ -29,7 +35,10 @@ pub(crate) fn Overview(OverviewProps { tools }: &OverviewProps) -> Html {
     let record = use_memo((), |()| record::load());
     let chance = *use_memo((), |()| record::chance());
     let seeds = use_memo((), |()| {
-        (record.next_seed(chance), Vec::from_iter(Symptom::all().iter().map(|it| record.seed_for(it, chance))))
+        (
+            record.next_seed(chance),
+            Vec::from_iter(Symptom::all().iter().map(|it| record.seed_for(it, chance))),
+        )
     });
     let attempts = use_memo((), |()| Vec::from_iter(first_tries().into_iter().map(|it| it.1)));
     let now = js_sys::Date::new_0();
@@ -38,7 +47,8 @@ pub(crate) fn Overview(OverviewProps { tools }: &OverviewProps) -> Html {
     let seed_of = |title: &str| lab_incident::seed_of_title(title);
     let is_today_closed = stored.iter().any(|it| it.is_finished && seed_of(&it.title) == Some(today));
     let open = stored.iter().filter(|it| !it.is_finished).find_map(|it| seed_of(&it.title));
-    let step = |(title, text): (&'static str, &'static str)| html! { <li><h2>{ title }</h2><p>{ text }</p></li> };
+    let step =
+        |(title, text): (&'static str, &'static str)| html! { <li><h2>{ title }</h2><p>{ text }</p></li> };
     let rows = Symptom::all().iter().zip(&seeds.1).map(|(symptom, seed)| row(&record, symptom, *seed));
     html! {
         <div class="stack">
@@ -67,7 +77,8 @@ fn row(record: &Record, symptom: &Symptom, seed: u32) -> Html {
         _ if readiness.is_ready() => Mark::Ok,
         _ => Mark::Warn,
     };
-    let seen = symptom.causes().filter(|cause| record.tries().iter().any(|it| it.cause == cause.name)).count();
+    let seen =
+        symptom.causes().filter(|cause| record.tries().iter().any(|it| it.cause == cause.name)).count();
     html! {
         <tr>
             <th scope="row"><a href={address_of(seed)}>{ &symptom.title }</a></th>

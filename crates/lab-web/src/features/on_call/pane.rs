@@ -44,7 +44,8 @@ pub(super) fn Pane(NightProps { state }: &NightProps) -> Html {
         let head = format!("{}, {} team: ", time_of_day(it.sent + REQUEST_TIME), it.team.to_lowercase());
         html! { <p class={classes!("lesson-note", it.has_found_fault.then_some("is-ok"))}><strong>{ head }</strong>{ &it.reply }</p> }
     };
-    let facts = [night.lesson.title.clone(), day_and_time(night.opened()), night.incident().level.name().into()];
+    let facts =
+        [night.lesson.title.clone(), day_and_time(night.opened()), night.incident().level.name().into()];
     html! {
         <section id="lesson" class="lesson on-call" aria-label="Ticket">
             <div class="ticket">
@@ -69,7 +70,9 @@ fn DiagnosisForm(NightProps { state }: &NightProps) -> Html {
     let ticket = shared.borrow().clone();
     let Diagnosis { cause, target } = ticket.diagnosis.clone().unwrap_or_default();
     let (words, is_confirming) = (use_state_eq(String::new), use_state_eq(|| false));
-    use_effect_with((revision, alert.clone(), is_confirming.setter()), |(.., is_confirming)| is_confirming.set(false));
+    use_effect_with((revision, alert.clone(), is_confirming.setter()), |(.., is_confirming)| {
+        is_confirming.set(false)
+    });
     use_effect_with((ticket.hints_shown, *is_confirming), |(hints, is_confirming)| {
         if *hints > 0 || *is_confirming {
             dom::scroll_into_row("ticket-tools");

@@ -129,7 +129,11 @@ fn next_step(state: &NightState, night: &Night) -> Html {
     html! { <a class="button primary" {href}>{ label }</a> }
 }
 
-fn action(label: &'static str, state: &Rc<NightState>, act: fn(&Page, &NightState) -> Result<(), Reason>) -> Html {
+fn action(
+    label: &'static str,
+    state: &Rc<NightState>,
+    act: fn(&Page, &NightState) -> Result<(), Reason>,
+) -> Html {
     let state = state.clone();
     let onpress = Callback::from(move |()| {
         let page = current_page().expect("a night is drawn in a page");
@@ -141,12 +145,14 @@ fn action(label: &'static str, state: &Rc<NightState>, act: fn(&Page, &NightStat
 fn open_in_lab(page: &Page, state: &NightState) -> Result<(), Reason> {
     let run = page.lab.read(|lab| state.night.borrow().both_branches(&lab.session)).map_err(to_reason)?;
     // A link would put the names of real servers into the browser's history.
-    let route = if run.is_imported() { Route::Imported } else { Route::parse(&link::keep(&run).map_err(to_reason)?) };
+    let route =
+        if run.is_imported() { Route::Imported } else { Route::parse(&link::keep(&run).map_err(to_reason)?) };
     let mut lab = Lab::with_session(run, &route);
     if let Route::Link(link) = &route {
         link.clone_into(&mut lab.opened_from);
     }
-    lab.console.note("The Timeline has your night and the reference repair as branches. Press Run to watch one.");
+    lab.console
+        .note("The Timeline has your night and the reference repair as branches. Press Run to watch one.");
     tab::remove(&route);
     route::navigate(&route);
     page.open(lab);

@@ -68,10 +68,14 @@ pub(crate) fn ShiftPage() -> Html {
     closed.retain(|(seed, _)| seeds.contains(seed));
     let work_at = |seed: u32| closed.iter().find(|it| it.0 == seed).map(|it| &it.1);
     let next = seeds.iter().find(|seed| work_at(**seed).is_none());
-    let begun: Vec<u32> = saved_lessons().iter().filter_map(|it| lab_incident::seed_of_title(&it.title)).collect();
+    let begun: Vec<u32> =
+        saved_lessons().iter().filter_map(|it| lab_incident::seed_of_title(&it.title)).collect();
     let row = |seed: &u32| {
         let state = match work_at(*seed).and_then(Saved::claimed_marks).map(Marks::count) {
-            Some(count) => status(if count == Marks::ALL { Mark::Ok } else { Mark::Warn }, &format!("{count} of 4 results")),
+            Some(count) => status(
+                if count == Marks::ALL { Mark::Ok } else { Mark::Warn },
+                &format!("{count} of 4 results"),
+            ),
             None => status(Mark::Off, if begun.contains(seed) { "Open" } else { "Not begun" }),
         };
         html! {

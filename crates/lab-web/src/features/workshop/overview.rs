@@ -12,7 +12,11 @@ const TOOLS: [(&str, &str, &str); 6] = [
         MAKE_SET.title,
         "Choose lessons, and hand them out as a link, as a SCORM package or on paper.",
     ),
-    (MAKE_SHIFT.address, MAKE_SHIFT.title, "Hand out incidents, with a different draw for each learner, and see who is ready."),
+    (
+        MAKE_SHIFT.address,
+        MAKE_SHIFT.title,
+        "Hand out incidents, with a different draw for each learner, and see who is ready.",
+    ),
     (AUTHOR.address, AUTHOR.title, "Turn a broken cluster into a task with checks, hints and variants."),
     (
         MARK.address,

@@ -186,7 +186,15 @@ impl Saver {
 
 /// A link opens what it holds, a lesson continues by itself, and a demonstration is watched from its start.
 fn is_offered_again(route: &Route) -> bool {
-    !matches!(route, Route::Link(_) | Route::Lesson(_) | Route::Incident(_) | Route::Imported | Route::PlanRun | Route::Watch)
+    !matches!(
+        route,
+        Route::Link(_)
+            | Route::Lesson(_)
+            | Route::Incident(_)
+            | Route::Imported
+            | Route::PlanRun
+            | Route::Watch
+    )
 }
 
 /// The notice holds the last link to a dropped run, so it stays until it is closed.

@@ -20,7 +20,7 @@ const GENERATED: [&str; 10] = [
     "reference/presets",
     "reference/stored-settings",
 ];
-const MAX_MANUAL_WORDS: usize = 20_000;
+const MAX_MANUAL_WORDS: usize = 22_000;
 const MAX_README_WORDS: usize = 700;
 /// Other steps of the build write these files of the site.
 const BUILT_ELSEWHERE: [&str; 5] = ["", "LICENSES.txt", "version.txt", "wolfpack.html", "docs/manual.js"];
