@@ -83,7 +83,7 @@ fn a_shift_goes_from_the_trainer_through_a_learner_to_the_class_table() {
     in_browser(|tab| {
         tab.goto("#make-shift");
         tab.css(".form-row select option[value='1']").click();
-        tab.find("checkbox", "The witness has failed").click();
+        tab.find("checkbox", "The witness fails").click();
         tab.wait_until("the link has the symptom", |tab| value_of(tab, "Link to the shift").contains("witness"));
         assert_accessible_everywhere(tab);
 

@@ -55,6 +55,7 @@ pub(super) fn view(state: &State) -> Html {
     let Some(autopsy) = &state.autopsy else { return Html::default() };
     html! {
         <>
+            <p class="lead">{ "A colleague saved these files during the incident. Find its cause in them." }</p>
             <section class="card ticket">{ Prose::default().text(&autopsy.incident.ticket) }</section>
             { render_evidence(state, autopsy) }
             if autopsy.work.is_answered { { render_solution(autopsy) } } else { { render_form(autopsy) } }

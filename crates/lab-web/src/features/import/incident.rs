@@ -14,7 +14,6 @@ const CLAIMS_PER_PAGE: usize = 8;
 const MAX_LINES: usize = 20;
 
 /// Shows a line that a statement rests on.
-type Quote = fn(&Findings, &Source) -> Html;
 
 pub(super) fn view(state: &State) -> Html {
     let import = &state.import;
@@ -24,7 +23,7 @@ pub(super) fn view(state: &State) -> Html {
         <>
             <div class="own-night">
                 if !import.incidents.is_empty() { { incidents::list(state) } }
-                { if has_story { explanation(state, &import.findings, &import.story, quote_with_link) } else { incidents::summary(import) } }
+                { if has_story { explanation(state, &import.findings, &import.story) } else { incidents::summary(import) } }
             </div>
             if !import.leads.is_empty() { { errors_to_read_first(import) } }
             { log::view(state) }
@@ -76,10 +75,10 @@ fn open_run() {
     run.into_iter().for_each(open_lab);
 }
 
-pub(super) fn explanation(state: &State, findings: &Findings, story: &Story, quote: Quote) -> Html {
+fn explanation(state: &State, findings: &Findings, story: &Story) -> Html {
     let list = |title: &'static str, claims: Vec<(&Claim, Option<Time>)>| {
         let (shown, pager) = state.pages.of(title, &claims, CLAIMS_PER_PAGE);
-        html! { if !shown.is_empty() { <div><h3>{ title }</h3><ol>{ for shown.iter().map(|&(it, at)| render_claim(findings, it, at, quote)) }</ol>{ pager }</div> } }
+        html! { if !shown.is_empty() { <div><h3>{ title }</h3><ol>{ for shown.iter().map(|&(it, at)| render_claim(findings, it, at)) }</ol>{ pager }</div> } }
     };
     let (causes, work) = story.causes_and_work();
     let [causes, work] = [causes, work].map(|list| list.into_iter().map(|it| (&it.claim, Some(it.from))));
@@ -101,11 +100,7 @@ pub(super) fn explanation(state: &State, findings: &Findings, story: &Story, quo
     }
 }
 
-pub(super) fn quote(findings: &Findings, source: &Source) -> Html {
-    html! { <p>{ source_text(findings, source) }<code>{ &source.text }</code></p> }
-}
-
-fn quote_with_link(findings: &Findings, source: &Source) -> Html {
+fn quote(findings: &Findings, source: &Source) -> Html {
     html! { <p>{ render_source_link(findings, source) }<code>{ &source.text }</code></p> }
 }
 
@@ -114,7 +109,7 @@ fn render_source_link(findings: &Findings, source: &Source) -> Html {
     html! { <button type="button" class="as-link" title="Show in the log" onclick={move |_| log::jump_to(&source)}>{ label }</button> }
 }
 
-fn render_claim(findings: &Findings, claim: &Claim, at: Option<Time>, quote: Quote) -> Html {
+fn render_claim(findings: &Findings, claim: &Claim, at: Option<Time>) -> Html {
     let (class, word) = match claim.confidence {
         Confidence::Shown => ("own-sure", "Shown"),
         Confidence::Likely => ("own-sure is-likely", "Likely"),

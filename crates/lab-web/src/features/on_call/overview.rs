@@ -59,7 +59,7 @@ pub(crate) fn Overview(OverviewProps { tools }: &OverviewProps) -> Html {
                 if let Some(seed) = open { <a href={address_of(seed)}>{ format!("Continue incident {seed}") }</a> }
             </div>
             if record.tries().is_empty() { <ol class="night-steps">{ for STEPS.map(step) }</ol> }
-            <section class="card stack">
+            <section class="card night-record">
                 <h2>{ "Your readiness" }</h2>
                 { table("Readiness by symptom", &["Symptom", "Readiness", "Solved", "Causes seen"], rows.collect()) }
                 <p class="quiet small">{ Readiness::RULE }{ " The next ticket aims at your weakest symptom, or you can choose one here." }</p>

@@ -33,6 +33,11 @@ pub(super) fn Pane(NightProps { state }: &NightProps) -> Html {
         // Deferred, so that it runs after the page sets its initial focus.
         yew::platform::spawn_local(async { dom::focus_id("lesson-title") });
     });
+    use_effect_with(state.night.borrow().ticket.borrow().requests.len(), |replies| {
+        if *replies > 0 {
+            dom::scroll_into_row("ticket-replies");
+        }
+    });
     match post_mortem {
         Some(Ok(post_mortem)) => return html! { <Sheet state={state.clone()} {post_mortem} /> },
         Some(Err(why)) => return html! { <section class="post-mortem"><p role="alert">{ why }</p></section> },
@@ -56,7 +61,7 @@ pub(super) fn Pane(NightProps { state }: &NightProps) -> Html {
             <div class="ticket">
                 <h3>{ "Ask another team" }</h3>
                 <AskTeam run={Callback::from(state.tools.run)} />
-                <div role="log" aria-label="Replies">{ for ticket.requests.iter().map(reply) }</div>
+                <div id="ticket-replies" role="log" aria-label="Replies">{ for ticket.requests.iter().map(reply) }</div>
             </div>
             <DiagnosisForm state={state.clone()} />
         </section>
@@ -73,9 +78,9 @@ fn DiagnosisForm(NightProps { state }: &NightProps) -> Html {
     use_effect_with((revision, alert.clone(), is_confirming.setter()), |(.., is_confirming)| {
         is_confirming.set(false)
     });
-    use_effect_with((ticket.hints_shown, *is_confirming), |(hints, is_confirming)| {
-        if *hints > 0 || *is_confirming {
-            dom::scroll_into_row("ticket-tools");
+    use_effect_with(ticket.hints_shown, |hints| {
+        if *hints > 0 {
+            dom::scroll_into_row("ticket-hints");
         }
     });
     let note = |set: fn(&mut Diagnosis, String)| {
@@ -100,6 +105,7 @@ fn DiagnosisForm(NightProps { state }: &NightProps) -> Html {
         Callback::from(move |()| {
             if has_doubts && !*is_confirming {
                 is_confirming.set(true);
+                dom::scroll_into_row("ticket-diagnosis");
             } else if let Err(reason) = page().lab.write(|lab| state.close(lab)) {
                 page().ui.write(|ui| ui.refuse(&reason));
             }
@@ -111,8 +117,8 @@ fn DiagnosisForm(NightProps { state }: &NightProps) -> Html {
     let onhint = Callback::from(move |()| page().lab.write(|_| shared.borrow_mut().show_hint()));
     let hint = Button::text(format!("Hint {} of {}", ticket.hints_shown + 1, ticket.hints.len()), onhint);
     let mut prose = Prose::default();
-    html! {
-        <div class="ticket">
+    html! {<>
+        <div id="ticket-diagnosis" class="ticket">
             <h3>{ "Your diagnosis" }</h3>
             <input class="field" type="search" aria-label="Search the causes" placeholder="Search the causes" oninput={onwords} />
             <select class="field" aria-label="Cause" onchange={oncause}>
@@ -123,14 +129,16 @@ fn DiagnosisForm(NightProps { state }: &NightProps) -> Html {
                 { option("", "Where?", target.is_empty()) }
                 { for ticket.targets.iter().map(|it| option(it, it, *it == target)) }
             </select>
-            <div role="status">
+            <div id="ticket-hints" role="status">
                 { for ticket.shown_hints().iter().map(|hint| html! { <div class="lesson-note lesson-hint">{ prose.text(hint) }</div> }) }
-                if *is_confirming { <p class="lesson-note is-warn">{ doubts }</p> }
             </div>
-            <div id="ticket-tools" class="lesson-tools">
+        </div>
+        <div id="ticket-tools" class="ticket">
+            <div role="status">if *is_confirming { <p class="lesson-note is-warn">{ doubts }</p> }</div>
+            <div class="lesson-tools">
                 { Button { weight: Weight::Primary, once: true, ..close }.html() }
                 if has_hint { { Button { once: true, ..hint }.html() } }
             </div>
         </div>
-    }
+    </>}
 }

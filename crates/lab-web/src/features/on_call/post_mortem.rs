@@ -71,11 +71,11 @@ pub(super) fn Sheet(SheetProps { state, post_mortem }: &SheetProps) -> Html {
                 <div>{ story }</div>
                 { lanes::view(post_mortem, night.opened()) }
             </section>
+            <section class="card stack">
+                <h3>{ format!("What you could not see on {}", day_and_time(night.opened())) }</h3>
+                <div class="night-truth">{ (state.tools.picture)(truth) }</div>
+            </section>
             <div class="pair">
-                <section class="card night-truth">
-                    <h3>{ format!("What you could not see at {}", day_and_time(night.opened())) }</h3>
-                    { (state.tools.picture)(truth) }
-                </section>
                 <section class="card stack">
                     <h3>{ "What would have settled it" }</h3>
                     <pre tabindex="0" role="group" aria-label="Evidence">
@@ -86,11 +86,11 @@ pub(super) fn Sheet(SheetProps { state, post_mortem }: &SheetProps) -> Html {
                     <h3>{ "The reference repair" }</h3>
                     <pre class="night-command">{ command_text(&post_mortem.solution) }</pre>
                 </section>
+                <section class="card stack">
+                    <h3>{ "What looks the same at first" }</h3>
+                    { table("Look-alikes", &["Cause", "How you would recognise it"], look_alikes) }
+                </section>
             </div>
-            <section class="card stack">
-                <h3>{ "What looks the same at first" }</h3>
-                { table("Look-alikes", &["Cause", "How you would recognise it"], look_alikes) }
-            </section>
             <section class="card stack">
                 <h3>{ "Learn more" }</h3>
                 if let Some(Member { lesson, .. }) = Member::named(&incident.lesson).filter(|_| is_kept_here()) {
@@ -145,12 +145,15 @@ fn action(
 fn open_in_lab(page: &Page, state: &NightState) -> Result<(), Reason> {
     let run = page.lab.read(|lab| state.night.borrow().both_branches(&lab.session)).map_err(to_reason)?;
     // A link would put the names of real servers into the browser's history.
-    let route =
-        if run.is_imported() { Route::Imported } else { Route::parse(&link::keep(&run).map_err(to_reason)?) };
-    let mut lab = Lab::with_session(run, &route);
-    if let Route::Link(link) = &route {
-        link.clone_into(&mut lab.opened_from);
-    }
+    let mut lab = if run.is_imported() {
+        Lab::with_session(run, &Route::Imported)
+    } else {
+        let link = link::keep(&run).map_err(to_reason)?;
+        let mut lab = Lab::with_session(link::open(&link).map_err(to_reason)?.session, &Route::parse(&link));
+        lab.opened_from = lab.route.fragment();
+        lab
+    };
+    let route = lab.route.clone();
     lab.console
         .note("The Timeline has your night and the reference repair as branches. Press Run to watch one.");
     tab::remove(&route);

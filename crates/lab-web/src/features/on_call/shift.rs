@@ -90,7 +90,7 @@ pub(crate) fn ShiftPage() -> Html {
         <div class="stack">
             <p class="lead">{ format!("{} has {}. They are drawn for you, so your neighbour’s causes differ. Only your first try at each counts.", shift.title(), lab_text::counted(seeds.len(), "incident")) }</p>
             if let Some(seed) = next { <p><a class="button primary large" href={address_of(*seed)}>{ "Take the next ticket" }</a></p> }
-            <section class="card">{ table("Incidents", &["Incident", "Symptom", "First try"], seeds.iter().map(row).collect()) }</section>
+            <section class="card night-record">{ table("Incidents", &["Incident", "Symptom", "First try"], seeds.iter().map(row).collect()) }</section>
             if !closed.is_empty() {
                 <Bundle title={shift.title()} attempts={Vec::from_iter(closed.iter().map(|it| it.1.clone()))} />
             }
