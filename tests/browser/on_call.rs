@@ -5,7 +5,9 @@ use lab_lessons::incident::Night;
 use lab_shell::Shell;
 use lab_tests::browser::{Tab, in_browser};
 
-use crate::helpers::{assert_accessible_everywhere, fill, press, stored, type_line, value_of, wait_for_parts};
+use crate::helpers::{
+    assert_accessible_everywhere, fill, press, stored, type_line, value_of, wait_for_parts,
+};
 
 fn night_of(seed: u32) -> Night {
     Draw::of(seed).night().expect("every seed has an incident").0
@@ -84,7 +86,9 @@ fn a_shift_goes_from_the_trainer_through_a_learner_to_the_class_table() {
         tab.goto("#make-shift");
         tab.css(".form-row select option[value='1']").click();
         tab.find("checkbox", "The witness fails").click();
-        tab.wait_until("the link has the symptom", |tab| value_of(tab, "Link to the shift").contains("witness"));
+        tab.wait_until("the link has the symptom", |tab| {
+            value_of(tab, "Link to the shift").contains("witness")
+        });
         assert_accessible_everywhere(tab);
 
         tab.visit(&value_of(tab, "Link to the shift"));

@@ -41,7 +41,8 @@ fn every_cause_occurs_in_the_first_thousand_seeds() {
 /// Two tests share the seeds, so that they use two cores.
 fn audit_seeds(first: u32) {
     let seeds = (first..=lab_effort::runs("INCIDENT_SEEDS", 12, 1_000) as u32).step_by(2);
-    let failure = |seed| Some(format!("{seed}, {}: {}", Pick::of(seed).cause.name, Audit::of_seed(seed).err()?));
+    let failure =
+        |seed| Some(format!("{seed}, {}: {}", Pick::of(seed).cause.name, Audit::of_seed(seed).err()?));
     assert_eq!(Vec::from_iter(seeds.filter_map(failure)), [""; 0]);
 }
 

@@ -257,7 +257,9 @@ fn test_solution(attempt: &mut Attempt, step: &Step, session: &mut Session) -> R
     let Some(script) = step.solving_script() else {
         return Err(LessonError::new(step.checks[0].title.line, "solution", NO_SOLUTION));
     };
-    if step.solution.is_some() && test_typed(attempt, &Console::of_learner(), "solution", script, session).is_ok() {
+    if step.solution.is_some()
+        && test_typed(attempt, &Console::of_learner(), "solution", script, session).is_ok()
+    {
         return Ok(());
     }
     attempt.progress_mut().passed = None;
@@ -283,7 +285,10 @@ fn test_blind(attempt: &mut Attempt, step: &Step, session: &mut Session) -> Resu
         };
     }
     first_error.map_or(Ok(()), |error| {
-        let message = format!("The step is blind, so its solution or a right block has to work blind. {}", error.message);
+        let message = format!(
+            "The step is blind, so its solution or a right block has to work blind. {}",
+            error.message
+        );
         Err(LessonError { message, ..error })
     })
 }

@@ -500,7 +500,8 @@ fn a_banned_command_is_quoted_with_the_host_it_had_at_the_time() {
 fn a_blind_step_needs_a_repair_that_works_blind() {
     let lesson = include_str!("../course/220-everything-is-down.lesson.md");
     assert_eq!(run_selftest(lesson).err(), None);
-    let error = run_selftest(&lesson.replace("Send-LabRequest Witness", "Clear-LabFault WitnessLost")).unwrap_err();
+    let error =
+        run_selftest(&lesson.replace("Send-LabRequest Witness", "Clear-LabFault WitnessLost")).unwrap_err();
     assert!(error.to_string().contains("Clear-LabFault is not available"), "{error}");
 }
 

@@ -50,7 +50,10 @@ fn a_drill_plants_its_cause_in_a_described_cluster() {
     let target = json_of(&[&["show"], &drill[..]].concat())["Target"].take();
     assert!(["HV1", "HV2", "HV3"].map(Value::from).contains(&target), "{target}");
     let file = solution_file("incident-drill.ps1", &drill);
-    assert_eq!(reached(&json_of(&[&["play", "7", &file], &drill[1..]].concat())), json!([true, true, true, []]));
+    assert_eq!(
+        reached(&json_of(&[&["play", "7", &file], &drill[1..]].concat())),
+        json!([true, true, true, []])
+    );
 }
 
 #[test]

@@ -99,7 +99,8 @@ fn night_with(cause: &str, is_repaired: bool) -> Saved {
 fn the_readiness_of_a_class_comes_from_replays_and_not_from_claims() {
     let first = [night_with("quarantine", true), night_with("cluster-port", true)];
     let second = [night_with("node-power", true), night_with("quarantine", false)];
-    let class = class_of(&[], &format!("{}\n{}", course_line("P1", &first, 9), course_line("P2", &second, 9)));
+    let class =
+        class_of(&[], &format!("{}\n{}", course_line("P1", &first, 9), course_line("P2", &second, 9)));
     let rows = class.table(Rules::default()).readiness_sheet().rows;
     assert_eq!(rows, [["P1", "Ready (2 of 2 solved)"], ["P2", "Not yet (1 of 2 solved)"]]);
 }

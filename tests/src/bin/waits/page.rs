@@ -64,7 +64,8 @@ pub(crate) fn incidents(count: u32) -> Timings {
     });
     let rows = |what: &str, mut times: Vec<f64>| {
         times.sort_by(f64::total_cmp);
-        [("median", times.len() / 2), ("slowest", times.len() - 1)].map(|(which, at)| (format!("the {which} {what}"), times[at]))
+        [("median", times.len() / 2), ("slowest", times.len() - 1)]
+            .map(|(which, at)| (format!("the {which} {what}"), times[at]))
     };
     [rows("new incident", openings), rows("post-mortem", closings)].concat()
 }
