@@ -25,7 +25,7 @@ const GREETING: &str = "Looking is free; time passes when you act, or with Wait-
 pub(crate) enum Order {
     List { json: bool },
     Show { incident: Which, json: bool },
-    Link(Which),
+    Link { incident: Which, site: String },
     Play { incident: Which, script: Option<Input>, json: bool },
     Test(Vec<Input>),
     Pack { shift: Shift, site: String, out: PathBuf, lab: Option<Input> },
@@ -44,9 +44,9 @@ pub(crate) fn run(order: Order) -> Result<(), Error> {
     match order {
         Order::List { json } => list(json),
         Order::Show { incident, json } => show(&incident.open()?.0, json),
-        Order::Link(incident) => {
+        Order::Link { incident, site } => {
             let link = Saved::fresh(&incident.open()?.0.lesson, 1).link().map_err(Error::Link)?;
-            output::stdout(&format!("{link}\n"))
+            output::stdout(&format!("{}{link}\n", lab_workshop::site_address(&site)))
         }
         Order::Play { incident, script, json } => play(&incident, script.as_ref(), json),
         Order::Test(files) => test(&files),
@@ -56,8 +56,9 @@ pub(crate) fn run(order: Order) -> Result<(), Error> {
 
 impl Which {
     fn open(&self) -> Result<(Night, Session), Error> {
-        if self.name.chars().all(|it| it.is_ascii_digit() || it == '-') {
-            let seed = lab_incident::parse_seed(&self.name).map_err(Error::Usage)?;
+        let seed = self.name.split_once("#on-call-").map_or(self.name.as_str(), |it| it.1);
+        if seed.chars().all(|it| it.is_ascii_digit() || it == '-') {
+            let seed = lab_incident::parse_seed(seed).map_err(Error::Usage)?;
             let cause = self.cause.as_ref().map(read_cause).transpose()?;
             let cluster = self.cluster.as_ref().map(|it| it.build(None)).transpose()?;
             return Draw { seed, cause: cause.as_ref(), cluster: cluster.as_ref() }
@@ -78,7 +79,10 @@ impl Which {
 fn read_cause(input: &Input) -> Result<Cause, Error> {
     match input.read() {
         Ok(file) => Cause::read(&file.name, &file.text).map_err(|error| Error::Lesson(file.name, error)),
-        Err(error) => Cause::named(&input.to_string()).cloned().ok_or(error),
+        Err(error) if input.to_string().contains(['.', '/', '\\']) => Err(error),
+        Err(_) => Cause::named(&input.to_string()).cloned().ok_or_else(|| {
+            Error::Usage(format!("there is no cause '{input}'; `wolfpack incident list` has their names"))
+        }),
     }
 }
 
@@ -214,12 +218,13 @@ fn pack_shift(shift: ShiftPack, site: &str, out: &std::path::Path, lab: Option<&
     if let Some(input) = lab.filter(|lab| files.iter().any(|file| lab.is_at(&out.join(file.name())))) {
         return Err(Error::Usage(format!("--out would overwrite {input}; name another folder")));
     }
+    lab_workshop::site_warning(site).into_iter().for_each(output::note);
+    output::stdout(&format!("{}\n", shift.address(site)))?;
     let lab = pack::lab_text(lab)?.ok_or_else(|| pack::no_lab(&files))?;
     for file in files {
         pack::write(out, file.name(), &shift.file(file, &lab).map_err(Error::Other)?)?;
     }
-    lab_workshop::site_warning(site).into_iter().for_each(output::note);
-    output::stdout(&format!("{}\n", shift.address(site)))
+    Ok(())
 }
 
 fn mistake(error: lab_lessons::LessonError) -> Error {

@@ -169,8 +169,12 @@ impl<'a> Prompt<'a> {
         if !is_done {
             // As in the page. A script that is dropped half-way could leave the prompt on a remote host.
             self.console.shell.cancel(before);
-            self.console.session = session;
-            output::stderr(&colour::warning("\nStopped. The lab is as it was before this command.\n"));
+            if self.console.shell.has_ticket() {
+                output::stderr(&colour::warning("\nStopped. What the command has done stays.\n"));
+            } else {
+                self.console.session = session;
+                output::stderr(&colour::warning("\nStopped. The lab is as it was before this command.\n"));
+            }
         }
         let mut unsaved = self.console.take_unsaved();
         let saved = self.console.save_files(self.objection, !unsaved.is_empty());

@@ -1,8 +1,8 @@
 //! The whole test of a cause. It adds what would take too long before every incident: look-alikes and lazy repairs.
 
 use lab_kernel::Rng;
-use lab_lessons::LessonError;
 use lab_lessons::incident::{Diagnosis, Level, Marks, Night};
+use lab_lessons::{LessonError, Member};
 use lab_session::Session;
 use lab_shell::Shell;
 use lab_shell::help::quoted;
@@ -31,6 +31,10 @@ impl Audit {
     /// # Errors
     /// A mistake, with its line in the cause's file. A few unfair draws are none, unless they are the majority.
     pub fn of(cause: &Cause, clusters: u32) -> Result<Self, LessonError> {
+        if !cause.lesson.is_empty() && Member::named(&cause.lesson).is_none() {
+            let line = cause.text.lines().position(|it| it.starts_with("lesson")).unwrap_or_default();
+            return Err(LessonError::new(line + 1, "lesson", format!("The course has no lesson '{}'.", cause.lesson)));
+        }
         let mut audit = Self::default();
         for (seed, level) in (0..clusters).zip(cause.levels().into_iter().cycle()) {
             let setting = drawn_setting(cause, &mut Rng::stream(seed.into(), &cause.name));

@@ -47,6 +47,9 @@ pub fn seed_of_title(title: &str) -> Option<u32> {
 /// # Errors
 /// A sentence that says what is wrong with the link.
 pub fn resume(saved: &Saved) -> Result<(Night, Session), String> {
+    if saved.is_bundle() {
+        return Err("This hand-in holds several incidents. Mark it instead.".into());
+    }
     let lesson = Lesson::read(&saved.source).map_err(|error| error.to_string())?;
     Night::resume(lesson.into(), &Cause::choices(), saved)
 }
@@ -69,10 +72,14 @@ impl Draw<'_> {
 
     /// Like [`Self::night`], one try at a time.
     pub fn tries(self) -> Tries {
-        let is_plain = self.cause.is_none() && self.cluster.is_none();
+        let kind = match (self.cluster, self.cause) {
+            (Some(_), _) => "Drill ",
+            (None, Some(_)) => "Special incident ",
+            (None, None) => TITLE,
+        };
         Tries {
             seed: self.seed,
-            title: format!("{}{}", if is_plain { TITLE } else { "Drill " }, self.seed),
+            title: format!("{kind}{}", self.seed),
             cause: self.cause.cloned().map(Rc::new),
             cluster: self.cluster.cloned(),
             own_script: None,
@@ -113,6 +120,9 @@ impl Tries {
             Ok(setting) => setting,
             Err(why) => return Some(Err(why)),
         };
+        if self.cluster.is_some() && own_cause.is_some() && !cause.needs.fit(setting.traits) {
+            return Some(Err(format!("The cause {} needs another kind of cluster. Its header says: {}.", cause.name, cause.needs.text)));
+        }
         // A given cluster stays as it is, so the cause has to change.
         let cause = match self.cluster.is_some()
             && own_cause.is_none()
@@ -133,7 +143,7 @@ impl Tries {
         match fair_night(self.last_setting.insert(setting), &self.title, cause, level) {
             Ok(opened) => Some(Ok(opened)),
             Err(_) if self.done < MOST_SETTINGS => None,
-            Err(_) if self.cluster.is_some() => Some(Err(
+            Err(_) if self.cluster.is_some() && own_cause.is_none() => Some(Err(
                 "No fair incident was found for this cluster. All its nodes and VMs must be healthy at first.".into(),
             )),
             Err(error) => Some(Err(format!("This cause gives no fair incident. {}", error.message))),

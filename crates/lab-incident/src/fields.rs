@@ -23,6 +23,11 @@ impl Fields {
         take(&mut self.0.fields, name).filter(|it| !it.label.is_empty())
     }
 
+    /// The value of a field, which stays to be taken.
+    pub(crate) fn peek(&self, name: &str) -> Option<&str> {
+        self.0.fields.iter().find(|it| it.name == name).map(|it| it.label.as_str())
+    }
+
     pub(crate) fn required_field(&mut self, name: &str) -> Read<Part> {
         let message = format!("The field is missing. Add a line that begins with '{name}:' to the header.");
         self.field(name).ok_or_else(|| LessonError::new(1, name, message))

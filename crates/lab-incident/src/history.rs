@@ -6,7 +6,7 @@ use lab_kernel::{Rng, SimTime};
 use lab_lessons::Part;
 
 use crate::fields::Fields;
-use crate::pick::shuffled;
+use crate::pick::{choose, shuffled};
 
 pub(crate) const HOUR: u32 = 60;
 pub(crate) const DAY: u32 = 24 * HOUR;
@@ -14,6 +14,8 @@ pub(crate) const DAY: u32 = 24 * HOUR;
 struct Routines {
     /// Each happens at most once, by day.
     changes: Vec<Part>,
+    /// One of these follows the planting of a weakness, so that the last change is not the guilty one.
+    evenings: Vec<Part>,
     nightly: Part,
     /// Puts back what the work has moved.
     tidy: Part,
@@ -23,7 +25,7 @@ static ROUTINES: LazyLock<Routines> = LazyLock::new(|| {
     const TESTED: &str = "every drawn incident reads this file";
     let mut fields = Fields::read(include_str!("../routines.md")).expect(TESTED);
     let [nightly, tidy] = ["nightly", "tidy"].map(|name| fields.required_block(name).expect(TESTED));
-    Routines { changes: fields.blocks("change"), nightly, tidy }
+    Routines { changes: fields.blocks("change"), evenings: fields.blocks("evening"), nightly, tidy }
 });
 
 /// A script, and the minute at which it begins.
@@ -38,7 +40,7 @@ pub(crate) struct Entry {
 #[derive(Clone)]
 pub(crate) struct History {
     pub(crate) entries: Vec<Entry>,
-    /// When a hidden weakness can be planted. No routine change follows, because one could reveal it.
+    /// When a hidden weakness can be planted. No real change follows, because one could reveal it.
     pub(crate) afternoon: u32,
     /// When the trouble begins.
     pub(crate) night: u32,
@@ -62,6 +64,7 @@ impl History {
             add(day * DAY + 14 * HOUR, &ROUTINES.tidy);
             add(day * DAY + 21 * HOUR, &ROUTINES.nightly);
         }
+        add((days.end - 1) * DAY + 19 * HOUR + 5 * rng.below(12), choose(rng, &ROUTINES.evenings));
         let afternoon = (days.end - 1) * DAY + 15 * HOUR + 5 * rng.below(24);
         Self { entries, afternoon, night: days.end * DAY + HOUR + rng.below(3 * HOUR) }
     }

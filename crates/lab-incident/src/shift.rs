@@ -95,8 +95,7 @@ impl Shift {
             let uses = |cause: &crate::Cause| {
                 seeds.iter().filter(|it| Pick::of(**it).cause.name == cause.name).count()
             };
-            // A symptom may have no cause of the wanted level.
-            let level = self.level.filter(|level| symptom.causes().any(|it| it.levels().contains(level)));
+            let level = self.level.filter(|level| symptom.has_level(*level));
             let fitting =
                 || symptom.causes().filter(|it| level.is_none_or(|level| it.levels().contains(&level)));
             let least = fitting().map(uses).min();

@@ -3,6 +3,7 @@
 use std::sync::LazyLock;
 
 use lab_lessons::Part;
+use lab_lessons::incident::Level;
 
 use crate::Cause;
 use crate::fields::{Fields, Read, name_of_file};
@@ -51,6 +52,10 @@ impl Symptom {
 
     pub fn causes(&self) -> impl Iterator<Item = &'static Cause> {
         Cause::all().iter().filter(|it| it.symptom.name == self.name)
+    }
+
+    pub fn has_level(&self, level: Level) -> bool {
+        self.causes().any(|it| it.levels().contains(&level))
     }
 
     fn read(file: &str, text: &str) -> Read<Self> {

@@ -42,6 +42,8 @@ pub(crate) struct Traits {
 /// The values that a cause allows. An empty list allows all.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Needs {
+    /// The fields as they were written.
+    pub(crate) text: String,
     nodes: Vec<usize>,
     storage: Vec<Storage>,
     witness: Vec<WitnessKind>,
@@ -70,7 +72,9 @@ impl Traits {
 
 impl Needs {
     pub(crate) fn read(fields: &mut Fields) -> Read<Self> {
+        let written = |name: &str| Some(format!("{name}: {}", fields.peek(name)?));
         Ok(Self {
+            text: Vec::from_iter(["nodes", "storage", "witness", "windows"].into_iter().filter_map(written)).join("; "),
             nodes: read_list(fields, "nodes", &NODES)?,
             storage: read_list(fields, "storage", &STORAGE)?,
             witness: read_list(fields, "witness", &WITNESSES)?,

@@ -149,7 +149,7 @@ impl Plot {
 }
 
 fn first_target(cause: &Cause) -> &str {
-    cause.target.split(", ").next().unwrap_or_default()
+    cause.target.split(',').next().unwrap_or_default().trim()
 }
 
 fn time_of(minute: u32) -> SimTime {

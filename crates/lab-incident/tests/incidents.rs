@@ -103,6 +103,35 @@ fn a_workaround_restores_the_service_but_does_not_last() {
 }
 
 #[test]
+fn reloading_the_policies_helps_only_until_the_wrong_one_is_applied_again() {
+    let (night, mut lab) = with_cause("logon-right");
+    let solution = night.solution().unwrap();
+    let (request, rest) = solution.split_once('\n').unwrap();
+    let host = request.rsplit(' ').next().unwrap();
+    play(&night, &mut lab, &format!("Invoke-Command {host} {{ gpupdate /force }}\n{rest}"));
+    assert_eq!(night.results(&lab).unwrap().marks(), Marks { lasts: false, ..ALL_FOUR });
+    play(&night, &mut lab, request);
+    assert_eq!(night.results(&lab).unwrap().marks(), ALL_FOUR);
+}
+
+#[test]
+fn removing_a_role_or_the_witness_is_harm() {
+    let (night, mut lab) = with_cause("cluster-port");
+    play(&night, &mut lab, "Set-ClusterQuorum -NoWitness; Wait-Lab 1m");
+    assert_eq!(night.results(&lab).unwrap().harm, ["The cluster was left without a witness."]);
+    play(&night, &mut lab, "Get-ClusterGroup | ? GroupType -eq VirtualMachine | Remove-ClusterGroup -RemoveResources -Force");
+    assert!(night.results(&lab).unwrap().harm.iter().any(|it| it.contains("is no longer a role")));
+}
+
+/// `docs/tutorials/first-ticket.md` names these parts.
+#[test]
+fn the_incident_of_the_tutorial_is_as_it_says() {
+    let (night, _) = Draw::of(5).night().unwrap();
+    assert_eq!(night.subject, "MAIL1 is very slow");
+    assert!(night.solution().unwrap().ends_with("Set-LabDiagnosis storage-path 'HV2'"));
+}
+
+#[test]
 fn a_hand_in_replays_to_the_same_post_mortem() {
     for seed in lab_effort::sample(101..=140, 10) {
         let (night, mut lab) = Draw::of(seed).night().unwrap();

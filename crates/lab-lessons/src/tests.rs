@@ -498,11 +498,10 @@ fn a_banned_command_is_quoted_with_the_host_it_had_at_the_time() {
 
 #[test]
 fn a_blind_step_needs_a_repair_that_works_blind() {
-    let lesson = include_str!("../course/220-everything-is-down.lesson.md");
+    let lesson = include_str!("../course/250-slow-disks.lesson.md");
     assert_eq!(run_selftest(lesson).err(), None);
-    let error =
-        run_selftest(&lesson.replace("Send-LabRequest Witness", "Clear-LabFault WitnessLost")).unwrap_err();
-    assert!(error.to_string().contains("Clear-LabFault is not available"), "{error}");
+    let error = run_selftest(&lesson.replace("{{ $Request }}", "{{ $Repair }}")).unwrap_err();
+    assert!(error.to_string().contains("Grant-LabLun is not available"), "{error}");
 }
 
 #[test]

@@ -36,8 +36,14 @@ impl Autopsy {
     /// # Errors
     /// A sentence, if the seed gives no incident.
     pub fn of(seed: u32) -> Result<Self, String> {
+        let seed = Self::incident_seed(seed);
         let (night, _) = Draw::of(seed).night()?;
         Self::tell(&night, Pick::of(seed).cause).map_err(|error| error.to_string())
+    }
+
+    /// Another than that of On call, whose answer an autopsy with the same number would give away.
+    pub fn incident_seed(seed: u32) -> u32 {
+        !seed
     }
 
     fn tell(night: &Night, cause: &Cause) -> Result<Self, LessonError> {

@@ -92,6 +92,11 @@ pub trait Catalog {
         name.to_ascii_lowercase().starts_with("microsoft.powershell.")
     }
 
+    /// Whether `Get-Command` lists it now.
+    fn offers(&self, _cmdlet: &crate::cmdlet::AnyCmdlet) -> bool {
+        true
+    }
+
     fn module_of(&self, _cmdlet: &str) -> &'static str {
         ""
     }

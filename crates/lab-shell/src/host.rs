@@ -236,6 +236,10 @@ impl Computer for Lab {
 }
 
 impl Catalog for Lab {
+    fn offers(&self, cmdlet: &cmdlet::AnyCmdlet) -> bool {
+        !self.is_blind || crate::windows_view::blind::offers(cmdlet)
+    }
+
     fn has_module(&self, name: &str) -> bool {
         cmdlet::has_module(name)
     }

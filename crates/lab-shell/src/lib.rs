@@ -41,6 +41,7 @@ pub use lab_script::{
     Category, Ends, ErrorRecord, Gap, IsOver, Item, Object, Outcome, Question, Run, ScriptParameter, Span,
     TimeSpan, Value, Word,
 };
+pub use windows_view::blind::is_offered_blind;
 pub use lab_script::{bind, complete, help, highlight, value};
 pub use remedy::remedy_line;
 pub use shell::{Before, Shell};

@@ -26,7 +26,6 @@ pub struct Before {
     entered: Option<Name>,
     kept: cmdlet::windows::Kept,
     /// The number of requests in the ticket.
-    requests: usize,
 }
 
 impl Default for Shell {
@@ -187,21 +186,22 @@ impl Shell {
 
     /// A snapshot for [`Self::cancel`].
     pub fn before(&self) -> Before {
-        let lab = self.interpreter.host::<Lab>();
-        let (kept, requests) =
-            (lab.kept.clone(), lab.ticket.as_ref().map_or(0, |it| it.borrow().requests.len()));
-        drop(lab);
-        Before { interpreter: self.interpreter.before(), entered: self.entered.clone(), kept, requests }
+        let kept = self.interpreter.host::<Lab>().kept.clone();
+        Before { interpreter: self.interpreter.before(), entered: self.entered.clone(), kept }
     }
 
-    /// Undoes what a script has done to the console: variables, functions, files, tasks, requests and the entered host.
+    /// Undoes what a script has done to the console: variables, functions, files, tasks and the entered host.
     pub fn cancel(&mut self, before: Before) {
         self.interpreter.cancel(before.interpreter);
         self.entered = before.entered;
         let mut lab = self.interpreter.host::<Lab>();
         lab.callers.clear();
         lab.kept = before.kept;
-        lab.ticket.iter().for_each(|ticket| ticket.borrow_mut().requests.truncate(before.requests));
+    }
+
+    /// On call, a cancelled script keeps what it has done to the lab, because its replies have been read.
+    pub fn has_ticket(&self) -> bool {
+        self.interpreter.host::<Lab>().ticket.is_some()
     }
 
     /// The first command or assignment in a script's text that may change the lab.

@@ -16,6 +16,7 @@ mod site;
 mod tests;
 mod worksheet;
 
+pub use site::tidy as site_address;
 pub use hand_in::HandIn;
 pub use pack::{Output, Pack};
 pub use shift::ShiftPack;

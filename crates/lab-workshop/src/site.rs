@@ -4,7 +4,7 @@
 const PAGES: [&str; 6] = ["html", "htm", "php", "asp", "aspx", "jsp"];
 
 /// Drops the fragment, and ends a folder with a slash: not every host adds it, and the lab then misses its files.
-pub(crate) fn tidy(site: &str) -> String {
+pub fn tidy(site: &str) -> String {
     let site = site.trim().split('#').next().unwrap_or_default().replace(' ', "%20");
     let (path, query) = site.split_at(site.find('?').unwrap_or(site.len()));
     let is_page = path.rsplit_once('.').is_some_and(|(_, ending)| PAGES.contains(&&*ending.to_lowercase()));

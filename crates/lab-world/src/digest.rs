@@ -56,6 +56,7 @@ impl World {
         digest.plain(&(&self.faults, &self.armed));
         digest.plain(&(&self.storage_cut, self.storage_changes));
         digest.plain(&(&self.flaps, &self.pauses, &self.backups));
+        self.restored_rights.iter().for_each(|entry| digest.plain(&entry));
         self.settings.iter().for_each(|entry| digest.plain(entry));
         digest.plain(&(&self.former_groups, &self.disabled_accounts, &self.controllers, &self.scheduled));
         digest.plain(&self.sent_orders);

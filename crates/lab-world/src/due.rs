@@ -52,6 +52,8 @@ pub enum Due {
     },
     /// A flapping network goes up or down.
     Flap { network: lab_units::NetworkId, since: SimTime },
+    /// A host applies its group policies again.
+    Policy { host: HostId, since: SimTime },
     /// A slow cluster service processes its next input.
     React { host: HostId, run: u32 },
     /// A cluster service has hung too long.
@@ -145,6 +147,7 @@ impl Due {
             | Self::IsolationOver { host, .. } => Some(*host),
             Self::Broadcast { .. }
             | Self::Flap { .. }
+            | Self::Policy { .. }
             | Self::VmStep { .. }
             | Self::VmStop { .. }
             | Self::Stall { .. }

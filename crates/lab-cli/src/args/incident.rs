@@ -27,7 +27,7 @@ pub(super) fn grammar() -> clap::Command {
             about_incident("show", show, "\n  wolfpack incident show 4711 --json")
                 .arg(flag("json", "Print it as one JSON object")),
             play(),
-            about_incident("link", link, "\n  wolfpack incident link 7 --cause my.cause.md"),
+            about_incident("link", link, "\n  wolfpack incident link 7 --cause my.cause.md --site https://lab.example/").arg(site()),
             command("test", test, "\n  wolfpack incident test my.cause.md").arg(positional_list(
                 "causes",
                 "CAUSES",
@@ -51,6 +51,10 @@ fn about_incident(name: &'static str, about: &'static str, examples: &str) -> cl
         .args(own_cluster())
 }
 
+fn site() -> clap::Arg {
+    option("site", "URL", "The address at which learners open the lab")
+}
+
 fn play() -> clap::Command {
     let examples = "
   wolfpack incident play 4711
@@ -70,10 +74,10 @@ fn pack() -> clap::Command {
         positional("shift", "NUMBER", "Any number that tells this shift from your others").required(true),
         path_option("out", "DIR", "The folder for the files").required(true),
         option("incidents", "N", "How many incidents each learner gets; one of each symptom by default"),
-        option("level", "LEVEL", "The level of all incidents; mixed by default")
+        option("level", "LEVEL", "The level of the incidents, where their symptom has it; mixed by default")
             .value_parser(Level::ALL.map(Level::name)),
         option("symptoms", "LIST", "Names from `incident list`, with commas between them; all by default"),
-        option("site", "URL", "The address at which learners open the lab"),
+        site(),
         path_option("lab", "FILE", "The site's wolfpack.html; release builds include it"),
     ])
 }
@@ -84,7 +88,7 @@ impl Given<'_> {
         Ok(Command::Incident(match self.name {
             "list" => Order::List { json },
             "show" => Order::Show { incident: self.which_incident()?, json },
-            "link" => Order::Link(self.which_incident()?),
+            "link" => Order::Link { incident: self.which_incident()?, site: self.one("site").unwrap_or_default() },
             "play" => {
                 let script = self.path("script")?.map(wildcard::expand_one).transpose()?;
                 Order::Play { incident: self.which_incident()?, script, json }

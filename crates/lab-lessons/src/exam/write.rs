@@ -26,7 +26,8 @@ fn question_text(number: usize, Drawn { name, skill, item, .. }: &Drawn<'_, Ques
     format!("\n## Question {number}\n{}{}", topic(skill, name), block("question 1 point", &body))
 }
 
-/// Buttons, hints and the replies to wrong ways are left out. The solution stays for the test; no learner is offered it.
+/// Buttons, hints and the replies to wrong ways are left out. The solution and the ways to solve a blind
+/// task stay for the test; no learner is offered them.
 fn task_text(number: usize, drawn: &Drawn<'_, Task<'_>>) -> String {
     let Drawn { name, lesson, skill, item: Task { start, step, variant } } = drawn;
     let title = lesson.challenge().unwrap_or_else(|| lesson.title.clone());
@@ -47,6 +48,7 @@ fn task_text(number: usize, drawn: &Drawn<'_, Task<'_>>) -> String {
         format!("\n{words}\n"),
         step.checks.iter().map(check).collect(),
         block("solution", solution.map_or("", |it| &it.text)),
+        step.right_ways.iter().filter(|_| lesson.view_of(step) != View::Full).map(|it| block("right", &it.text)).collect(),
         block("answer", &step.answer.text),
     ]
     .concat()

@@ -21,7 +21,9 @@ const MOST_NEEDLESS_REQUESTS: usize = 2;
 enum Victim {
     Interrupted(VmId),
     Deleted(VmId),
+    Unprotected(VmId),
     Evicted(HostId),
+    Witness,
     Cluster,
 }
 
@@ -62,6 +64,8 @@ fn damage(start: &Session, end: &Session) -> Vec<(Victim, String)> {
         let lost = down.map(|it| it.until.since(it.from)).fold(SimDuration::ZERO, Add::add);
         if !end.world().vms.contains(vm) {
             all.push((Victim::Deleted(vm), format!("{name} was deleted.")));
+        } else if world.vms[vm].group.is_some() && end.world().vms[vm].group.is_none() {
+            all.push((Victim::Unprotected(vm), format!("{name} is no longer a role, so it cannot fail over.")));
         } else if reason.is_none() && lost > NOTICEABLE {
             all.push((
                 Victim::Interrupted(vm),
@@ -71,6 +75,9 @@ fn damage(start: &Session, end: &Session) -> Vec<(Victim, String)> {
     }
     for host in world.node_hosts().filter(|host| end.world().node_hosts().all(|it| it != *host)) {
         all.push((Victim::Evicted(host), format!("{} was evicted from the cluster.", world.host_name(host))));
+    }
+    if world.configured_witness().is_some() && end.world().configured_witness().is_none() {
+        all.push((Victim::Witness, "The cluster was left without a witness.".to_owned()));
     }
     let outages = after.cluster(end.world(), end.now()).map(|it| it.spans).unwrap_or_default();
     if world.database().is_some() && outages.iter().any(|it| it.from >= since) {

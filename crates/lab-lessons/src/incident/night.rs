@@ -158,7 +158,7 @@ impl Night {
     /// # Errors
     /// When a live value has a mistake.
     pub fn right_targets(&self) -> Result<Vec<String>, LessonError> {
-        Ok(self.fill(&self.incident().targets)?.split(", ").map(str::to_owned).collect())
+        Ok(self.fill(&self.incident().targets)?.split(',').map(|it| it.trim().to_owned()).collect())
     }
 
     /// The script that repairs and diagnoses.
@@ -247,6 +247,6 @@ fn targets(world: &World) -> Vec<String> {
     let arrays = world.arrays.iter().filter(|it| !world.is_hidden_array(it.0)).map(|it| &it.1.name);
     let clusters = world.clusters.values().map(|it| &it.name);
     let named = clusters.chain(hosts).chain(vms).chain(disks).chain(networks).chain(arrays);
-    let witness = world.configured_witness().map(|_| "Witness".to_owned());
-    named.map(ToString::to_string).chain(witness).collect()
+    // Also without one, because the list must not tell that it is missing.
+    named.map(ToString::to_string).chain(["Witness".to_owned()]).collect()
 }

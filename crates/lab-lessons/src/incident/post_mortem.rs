@@ -5,6 +5,7 @@ use std::ops::Range;
 use lab_kernel::{SimDuration, SimTime};
 use lab_session::Session;
 use lab_shell::teams::REQUEST_TIME;
+use lab_view::repair_label::repair_label;
 
 use super::night::Work;
 use super::results::{UNTIL_DAY_SHIFT, aftermath};
@@ -125,24 +126,25 @@ impl Night {
         let journal = &work.lab.journal()[..work.lab.played()];
         let lines =
             if journal.len() <= MOST_ACTIONS { self.checker(&work.lab).recorded_lines() } else { Vec::new() };
-        let commands = journal.iter().zip(lines).map(|(entry, line)| Moment {
-            time: entry.time,
-            text: line.text,
-            is_command: true,
+        // What a team did is in its reply.
+        let is_of_team = |time| work.requests.iter().any(|it| it.has_found_fault && it.sent + REQUEST_TIME == time);
+        // The lab records some work of Windows' cmdlets with its own, which the learner cannot have typed.
+        let commands = journal.iter().zip(lines).filter_map(|(entry, line)| {
+            let cmdlet = line.text.split(' ').next().unwrap_or_default();
+            let is_command = lab_shell::is_offered_blind(cmdlet);
+            let text = if is_command {
+                line.text
+            } else {
+                repair_label(self.start.world(), &entry.command).filter(|_| !is_of_team(entry.time))? + "."
+            };
+            Some(Moment { time: entry.time, text, is_command })
         });
-        // What a team did is in its reply, and is written with cmdlets that only the lab has.
-        let is_of_team = |it: &Moment| {
-            work.requests
-                .iter()
-                .any(|request| request.has_found_fault && request.sent + REQUEST_TIME == it.time)
-                && it.text.split(' ').next().is_some_and(|cmdlet| cmdlet.contains("-Lab"))
-        };
         let requests = work.requests.iter().map(|it| Moment {
             time: it.sent + REQUEST_TIME,
             text: format!("{} team: {}", it.team, it.reply),
             is_command: false,
         });
-        let mut actions: Vec<Moment> = requests.chain(commands.filter(|it| !is_of_team(it))).collect();
+        let mut actions: Vec<Moment> = requests.chain(commands).collect();
         actions.sort_by_key(|it| it.time);
         Lane { alerts, actions, end: aftermath(&work.lab).now() }
     }

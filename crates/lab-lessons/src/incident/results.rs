@@ -123,6 +123,9 @@ impl Night {
         let (plant, repair) = (step.checks[0].title.line, step.solution.as_ref().map_or(1, |it| it.line));
         require(!self.is_healthy(&self.start)?, plant, "plant", "The symptom does not appear.")?;
 
+        let is_offered = self.ticket.borrow().targets.contains(&self.right_targets()?[0]);
+        require(is_offered, incident.targets.line, "target", "It names no part of the cluster.")?;
+
         let sighting = self.sighting()?;
         let output = sighting.output_in(&self.start);
         let unseen = format!("The output is not as 'shows:' and 'lacks:' say:\n{output}");

@@ -359,6 +359,7 @@ coded! { TrustChange {
     1 => CredSsp(on);
     2 => Delegation(on);
     3 => SignedIn(on);
+    4 => UpdatePolicies;
 } }
 coded! { NameAction {
     0 => Start;

@@ -25,7 +25,7 @@ pub(super) fn upkeep(world: &World, command: &Upkeep) -> Line {
         Upkeep::Edit(edit) => super::edit::edit(world, edit),
         Upkeep::Vm(id, change) => of_vm(world, *id, change),
         Upkeep::RemoveVm(id) => on_its_host(world, "Remove-VM", *id).switch("Force", true),
-        Upkeep::Trust(host, change) => of_trust(world.host_name(*host).as_str(), *change),
+        Upkeep::Trust(host, change) => of_trust(world, *host, *change),
         Upkeep::Name(NameAction::Start) => Line::new("Start-ClusterResource").arg("Cluster Name"),
         Upkeep::Name(NameAction::Stop) => Line::new("Stop-ClusterResource").arg("Cluster Name"),
         Upkeep::Name(NameAction::Repair) => Line::new("Repair-ClusterNameAccount"),
@@ -135,7 +135,8 @@ fn of_vm(world: &World, id: VmId, change: &VmChange) -> Line {
     }
 }
 
-fn of_trust(host: &str, change: TrustChange) -> Line {
+fn of_trust(world: &World, id: HostId, change: TrustChange) -> Line {
+    let host = world.host_name(id).as_str();
     let lab = Line::new("Set-LabHost").arg(host);
     match change {
         TrustChange::Clock(seconds) => lab.name("Clock", format!("{seconds:+}s")),
@@ -144,6 +145,7 @@ fn of_trust(host: &str, change: TrustChange) -> Line {
             .raw("VirtualMachineMigrationAuthenticationType", if on { "CredSSP" } else { "Kerberos" }),
         TrustChange::Delegation(on) => lab.raw("Delegation", truth(on)),
         TrustChange::SignedIn(on) => lab.raw("SignedIn", truth(on)),
+        TrustChange::UpdatePolicies => on_host(world, id, "gpupdate /force"),
     }
 }
 

@@ -28,6 +28,11 @@ pub(crate) fn offers(cmdlet: &AnyCmdlet) -> bool {
     cmdlet.origin != Origin::Lab || ALLOWED.contains(&cmdlet.name)
 }
 
+/// The same by name. It is true for anything that is no cmdlet.
+pub fn is_offered_blind(name: &str) -> bool {
+    lab_script::cmdlet::find(crate::cmdlet::all(), name).is_none_or(offers)
+}
+
 pub(crate) fn refusal_of(name: &str) -> ErrorRecord {
     let message = format!("{name} is not available, because this session shows only what Windows shows.");
     ErrorRecord::mistake(Category::InvalidOperation, "BlindSession", message)

@@ -1,14 +1,31 @@
 //! Every cmdlet's examples print their stated output, and an independent PowerShell parser accepts them.
 
 use std::collections::BTreeSet;
+use std::rc::Rc;
 
 use lab_script::cmdlet::{Body, Cmdlet, Invocation};
 use lab_script::eval::Task;
 use lab_shell::cmdlet::{AnyCmdlet, all};
+use lab_shell::ticket::{NamedCause, Ticket};
 use lab_shell::{Item, Shell};
 
 use crate::mirror::round_trip::assert_is_written_in_an_empty_lab;
 use crate::support::empty_lab;
+
+/// Some cmdlets work only during an incident.
+fn shell_with_ticket() -> Shell {
+    let cause = |name: &str| NamedCause { name: name.into(), title: String::new() };
+    let ticket = Ticket {
+        text: "Incident 7, opened Thu 02:34: Monitoring: HV2 is down".into(),
+        causes: vec![cause("cluster-port"), cause("quarantine")],
+        targets: vec!["HV2".into()],
+        hints: vec!["First find out whether the host is alive.".into()],
+        ..Ticket::default()
+    };
+    let mut shell = Shell::new();
+    shell.set_ticket(Some(Rc::new(ticket.into())));
+    shell
+}
 
 #[test]
 fn examples_print_their_expected_output() {
@@ -19,7 +36,7 @@ fn examples_print_their_expected_output() {
         assert!(works, "{} has no example that works", cmdlet.name);
         for example in cmdlet.examples {
             let mut lab = empty_lab();
-            let output = Shell::new().run(example.script, &mut lab).lines().join("\n");
+            let output = shell_with_ticket().run(example.script, &mut lab).lines().join("\n");
             lab.journal().iter().for_each(|entry| assert_is_written_in_an_empty_lab(&entry.command));
             let export = lab_shell::scenario::write_checked(&lab);
             differences.extend(export.contains("Write-Warning").then_some(export));

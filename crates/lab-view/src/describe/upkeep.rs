@@ -229,6 +229,7 @@ fn trust_change(world: &World, change: TrustChange) -> Description<'_> {
         TrustChange::Delegation(on) => new("DelegationSet")
             .detail("now", &now_or_no_longer(on))
             .text("{host} is {now} trusted for delegation."),
+        TrustChange::UpdatePolicies => new("PoliciesUpdated").text("{host} reloaded its group policies."),
         TrustChange::SignedIn(on) => {
             new("SignInSet").detail("now", &now_or_no_longer(on)).text("You are {now} signed in on {host}.")
         }

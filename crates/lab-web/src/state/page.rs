@@ -135,11 +135,7 @@ impl Page {
 
     /// Does what a key or a button of the bar asks for.
     pub fn run_shortcut(&self, action: Shortcut) {
-        let is_withheld = |lab: &Lab| match lab.is_on_call() {
-            true => action != Shortcut::Help,
-            false => lab.is_blind() && !action.is_blind(lab.lesson.is_some()),
-        };
-        if self.lab.read(is_withheld) {
+        if !self.lab.read(|lab| action.is_offered_in(lab)) {
             return;
         }
         match action {

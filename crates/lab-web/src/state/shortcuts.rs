@@ -1,5 +1,7 @@
 //! Keys for the whole page. Single letters can be switched off; keys typed into a field stay there.
 
+use super::lab::Lab;
+
 /// The effect of a shortcut.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Shortcut {
@@ -22,8 +24,15 @@ pub enum Shortcut {
 }
 
 impl Shortcut {
+    pub(crate) fn is_offered_in(self, lab: &Lab) -> bool {
+        match lab.is_on_call() {
+            true => self == Self::Help,
+            false => !lab.is_blind() || self.is_blind(lab.lesson.is_some()),
+        }
+    }
+
     /// True if a blind session has it. Going back would show or mend a fault, except in a lesson, whose start stays.
-    pub(crate) fn is_blind(self, is_in_lesson: bool) -> bool {
+    fn is_blind(self, is_in_lesson: bool) -> bool {
         match self {
             Self::RunPause | Self::Slower | Self::Faster | Self::Help => true,
             Self::Undo | Self::Redo => is_in_lesson,

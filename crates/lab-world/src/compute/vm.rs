@@ -7,7 +7,7 @@ use lab_units::{Bytes, HostId, Name, NodeId, Pages, VmId};
 use crate::command::{Feature, VmAction, VmSpec, WorkloadSpec};
 use crate::due::Due;
 use crate::event::{Event, VmStop};
-use crate::fault::{DISK_ACCESS_DENIED, FaultTarget, LOGON_RIGHT_REMOVED};
+use crate::fault::{DISK_ACCESS_DENIED, FaultTarget};
 use crate::guest::{LayoutError, Memory, Pattern, Profile, Workload, Writer, Writes};
 use crate::limits::{Limit, admit_count, admit_name, admit_range};
 use crate::refusal::{GuestRefusal, Quantity, Refusal, StorageRefusal};
@@ -335,7 +335,7 @@ impl World {
         if !machine.features.contains(&Feature::HyperV) {
             return Err(VmFailure::NoSwitch);
         }
-        if self.has_fault(LOGON_RIGHT_REMOVED, FaultTarget::Host(host)) {
+        if self.lacks_logon_right(host) {
             return Err(VmFailure::NoLogonRight);
         }
         if self.has_fault(DISK_ACCESS_DENIED, FaultTarget::Vm(vm)) {

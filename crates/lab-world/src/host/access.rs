@@ -104,6 +104,7 @@ impl World {
             TrustChange::CredSsp(on) => trust.uses_credssp = on,
             TrustChange::Delegation(on) => trust.lacks_delegation = !on,
             TrustChange::SignedIn(on) => trust.is_signed_in = on,
+            TrustChange::UpdatePolicies => self.restore_logon_right(host, cx),
         }
         log(UpkeepEvent::Trust(host, change), cx);
     }

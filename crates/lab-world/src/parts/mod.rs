@@ -234,6 +234,8 @@ state! {
         pub storage_cut: Set<HostId>,
         /// Flapping networks, and when each began to flap.
         pub flaps: Map<NetworkId, SimTime>,
+        /// Hosts whose VMs have their logon right back for a while, and since when.
+        pub(crate) restored_rights: Map<HostId, SimTime>,
         /// VMs that a fault has paused, and when.
         pub(crate) pauses: Map<VmId, SimTime>,
     }
@@ -358,6 +360,7 @@ impl World {
             storage_changes: 0,
             storage_cut: Set::new(),
             flaps: Map::new(),
+            restored_rights: Map::new(),
             pauses: Map::new(),
             backups: Map::new(),
             fabric_paths: Vec::new(),

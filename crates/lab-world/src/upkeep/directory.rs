@@ -38,6 +38,8 @@ pub enum TrustChange {
     Delegation(bool),
     /// Signs in on the host, or out.
     SignedIn(bool),
+    /// Reloads the group policies.
+    UpdatePolicies,
 }
 
 /// The state of the resource Cluster Name.

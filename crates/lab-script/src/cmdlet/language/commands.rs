@@ -71,6 +71,7 @@ fn get_commands(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
             let is_named = like(name, &wanted, Case::Ignored, run.meter())?
                 || cmdlet.is_some_and(|cmdlet| cmdlet.is_called(&wanted));
             if is_named
+                && cmdlet.is_none_or(|it| run.machine.state.host.catalog().offers(it))
                 && matches_filter(run, "Verb", verb)?
                 && matches_filter(run, "Noun", noun)?
                 && matches_filter(run, "Module", module)?

@@ -6,9 +6,6 @@ use crate::cmdlet::prelude::*;
 use crate::teams::{REQUEST_TIME, TASKS, Task};
 use crate::ticket::{Diagnosis, Request, SharedTicket};
 
-const NO_TICKET: &str =
-    "ERROR: No ticket is open.\n  Take one under On call in the page, or with wolfpack incident play.";
-
 pub(super) const SEND_REQUEST: Cmdlet = Cmdlet {
     name: "Send-LabRequest",
     synopsis: "Asks another team to check its equipment and repair what it finds. The reply takes ten minutes.",
@@ -101,7 +98,7 @@ fn open_ticket(run: &Invocation<'_>) -> Result<SharedTicket, ErrorRecord> {
 pub(super) const GET_TICKET: Cmdlet = Cmdlet {
     name: "Get-LabTicket",
     synopsis: "Shows the ticket of the open incident.",
-    examples: &[Example { script: "Get-LabTicket", output: NO_TICKET }],
+    examples: &[Example { script: "Get-LabTicket", output: "Incident 7, opened Thu 02:34: Monitoring: HV2 is down" }],
     run: Run::Now(|run| {
         let text = open_ticket(run)?.borrow().text.clone();
         run.emit(text);
@@ -113,7 +110,7 @@ pub(super) const GET_TICKET: Cmdlet = Cmdlet {
 pub(super) const GET_HINT: Cmdlet = Cmdlet {
     name: "Get-LabHint",
     synopsis: "Reveals the next of the three hints for the open incident. Its results record this.",
-    examples: &[Example { script: "Get-LabHint", output: NO_TICKET }],
+    examples: &[Example { script: "Get-LabHint", output: "Hint 1: First find out whether the host is alive." }],
     run: Run::Now(|run| {
         let ticket = open_ticket(run)?;
         ticket.borrow_mut().show_hint();
@@ -127,7 +124,7 @@ pub(super) const GET_HINT: Cmdlet = Cmdlet {
 pub(super) const GET_CAUSE: Cmdlet = Cmdlet {
     name: "Get-LabCause",
     synopsis: "Lists the causes that Set-LabDiagnosis accepts.",
-    examples: &[Example { script: "Get-LabCause", output: NO_TICKET }],
+    examples: &[Example { script: "(Get-LabCause).Name", output: "cluster-port\nquarantine" }],
     run: Run::Now(|run| {
         for cause in &open_ticket(run)?.borrow().causes {
             run.emit(Object::of(&CAUSE_VIEW).with("Name", &*cause.name).with("Description", &*cause.title));
@@ -152,7 +149,7 @@ pub(super) const SET_DIAGNOSIS: Cmdlet = Cmdlet {
         .at(1)
         .required(),
     ],
-    examples: &[Example { script: "Set-LabDiagnosis cluster-port HV2", output: NO_TICKET }],
+    examples: &[Example { script: "Set-LabDiagnosis cluster-port HV2", output: "" }],
     run: Run::Now(set_diagnosis),
     ..LAB_CMDLET
 };

@@ -3,7 +3,7 @@
 use std::collections::VecDeque;
 
 use lab_cluster::{
-    CORE_GROUP, ClusterEvent, GroupState, InterfaceState, NetworkState, StopReason, VmFailure, Witness,
+    CORE_GROUP, ClusterEvent, Decision, GroupState, InterfaceState, NetworkState, StopReason, VmFailure, Wait, Witness,
 };
 use lab_kernel::{Record, SimDuration, SimTime};
 use lab_session::Session;
@@ -358,6 +358,11 @@ impl Writer<'_> {
                 self.writers_of(event)
                     .into_iter()
                     .for_each(|it| self.write(it, event, CLUSTERING, 1_034, Error));
+            }
+            // The lab's cluster waits for memory where that of Windows tries the start, and fails.
+            ClusterEvent::Role(group, Decision::Waits(Wait::Memory, _)) if self.world.has_vms(group) => {
+                let owner = self.owners.after(record.id, group).and_then(|node| self.world.host_of(node));
+                self.write(owner.unwrap_or(host), event, source::HIGH_AVAILABILITY, 21_502, Error);
             }
             ClusterEvent::Interface { state: InterfaceState::Up, .. } => {
                 self.write(host, event, CLUSTER_ROUTINE, 1_125, Information);

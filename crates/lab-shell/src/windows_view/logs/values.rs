@@ -1,6 +1,6 @@
 //! The values that an event carries, and its message (facts: events §7).
 
-use lab_cluster::{CORE_GROUP, ClusterEvent, Decision, VmFailure};
+use lab_cluster::{CORE_GROUP, ClusterEvent, Decision, VmFailure, Wait};
 use lab_world::upkeep::{NameState, UpkeepEvent};
 use lab_world::{Event, World, spaces};
 
@@ -178,7 +178,7 @@ impl Facts<'_> {
     fn failed_operation(&self) -> Option<String> {
         let resource = self.resource()?.0;
         Some(match self.entry.event {
-            Event::VmStartFailed { .. } => format!("'{resource}' failed to start."),
+            Event::VmStartFailed { .. } | Event::Cluster { note: ClusterEvent::Role(..), .. } => format!("'{resource}' failed to start."),
             Event::Cluster { note: ClusterEvent::MoveFailed { to, .. }, .. } => format!(
                 "Virtual machine migration operation for '{}' failed at migration destination '{}'.",
                 self.group()?,
@@ -199,6 +199,7 @@ impl Facts<'_> {
             Event::Cluster { note: ClusterEvent::MoveFailed { group, to, failure }, .. } => {
                 (world.vms_of(group).next(), world.host_of(to), failure)
             }
+            Event::Cluster { note: ClusterEvent::Role(_, Decision::Waits(Wait::Memory, _)), .. } => (None, None, VmFailure::NoMemory),
             _ => return None,
         };
         Some(resources::reason_of_vm(world, vm, host, failure))

@@ -13,7 +13,7 @@ use crate::features::palette::menu::Menu;
 use crate::features::share::{export, share};
 use crate::features::wizard::{self, WizardView};
 use crate::state::course::lesson::STILL_LOADING;
-use crate::state::lab::use_lab;
+use crate::state::lab::{Lab, use_lab};
 use crate::state::store::{Store, use_store};
 use crate::state::ui::{Dialog, UiState};
 use crate::state::wizards::ObstacleCheck;
@@ -22,6 +22,7 @@ use crate::state::wizards::ObstacleCheck;
 #[component]
 pub(crate) fn DialogContent() -> Html {
     let ui = use_context::<Store<UiState>>().expect("the page provides the UI state");
+    let lab = use_context::<Store<Lab>>().expect("the page provides the lab");
     let dialog = use_store((), |ui: &UiState, ()| ui.dialog.clone());
     let letters = use_store((), |ui: &UiState, ()| ui.letters);
     let is_preview = use_lab((), |lab, ()| lab.is_preview());
@@ -31,7 +32,7 @@ pub(crate) fn DialogContent() -> Html {
         Some(Dialog::HandIn | Dialog::Wizard(_)) if is_preview => {
             html! { <p class="quiet" role="status">{ STILL_LOADING }</p> }
         }
-        Some(Dialog::Help) => help(&ui, letters),
+        Some(Dialog::Help) => lab.read(|lab| help(&ui, letters, lab)),
         Some(Dialog::Share(link, sharing)) => share(link, *sharing, save_script),
         Some(Dialog::Why(serial)) => html! { <Fetched key="why" piece={Piece::Why(*serial)} /> },
         Some(Dialog::Wizard(request)) => html! { <WizardView request={*request} /> },

@@ -22,7 +22,7 @@ pub(crate) fn TimeControls(TimeProps { page }: &TimeProps) -> Html {
     let is_running = use_lab((), |lab, ()| lab.is_running);
     let speed_permille = use_lab((), |lab, ()| lab.speed_permille);
     let undo_refusal = use_lab((), |lab, ()| lab.undo_refusal());
-    let has_undo = use_lab((), |lab, ()| !lab.is_blind() || Shortcut::Undo.is_blind(lab.lesson.is_some()));
+    let has_undo = use_lab((), |lab, ()| Shortcut::Undo.is_offered_in(lab));
     let press = |shortcut| {
         let page = page.clone();
         Callback::from(move |()| page.run_shortcut(shortcut))

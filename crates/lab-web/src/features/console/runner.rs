@@ -25,6 +25,8 @@ pub(crate) type Load<T> = Callback<(), Pin<Box<dyn Future<Output = Option<T>>>>>
 
 const CANCELLED: &str =
     "The command was cancelled and changed nothing. The commands queued after it did not run.";
+/// On call there is no way back, because the replies of other teams have been read.
+const STOPPED: &str = "The command was stopped, and what it has done stays. The commands queued after it did not run.";
 const OUTDATED: &str = "The lab was changed while the command ran.";
 
 /// What the prompt and the editor need to run something.
@@ -139,7 +141,7 @@ impl Job for Line {
 
     fn cancel(mut self: Box<Self>) {
         self.shell.cancel();
-        let Line { runner, paused, shell, .. } = *self;
+        let Line { runner, paused, shell, session, .. } = *self;
         // Another lab has a console of its own.
         if paused.is_replaced() {
             return;
@@ -148,7 +150,14 @@ impl Job for Line {
         runner.lab.write(|lab| {
             lab.console.waiting.clear();
             lab.console.on_shell_ready(shell, Vec::new());
-            let why = if is_outdated { [OUTDATED, CANCELLED].join(" ") } else { CANCELLED.into() };
+            let why = if is_outdated {
+                [OUTDATED, CANCELLED].join(" ")
+            } else if lab.is_on_call() {
+                lab.session = session;
+                STOPPED.into()
+            } else {
+                CANCELLED.into()
+            };
             lab.console.announce(LineKind::Note, &why);
         });
         paused.cancel();

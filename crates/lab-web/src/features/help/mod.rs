@@ -2,20 +2,21 @@
 
 use yew::prelude::*;
 
+use crate::state::lab::Lab;
 use crate::state::shortcuts;
 use crate::state::store::Store;
 use crate::state::ui::UiState;
 use crate::widget::glossary::{self, Term};
 use crate::widget::vmware;
 
-pub(crate) fn help(ui: &Store<UiState>, letters: bool) -> Html {
+pub(crate) fn help(ui: &Store<UiState>, letters: bool, lab: &Lab) -> Html {
     let ui = ui.clone();
     let onchange = Callback::from(move |_: Event| ui.write_and_save(|ui| ui.letters = !ui.letters));
     html! {
         <div class="stack">
             <h3>{ "Keys" }</h3>
             <dl class="keys">
-                { for shortcuts::ALL.iter().map(|(key, _, words)| html! {
+                { for shortcuts::ALL.iter().filter(|it| it.1.is_offered_in(lab)).map(|(key, _, words)| html! {
                     <><dt><kbd>{ shortcuts::key_label(key) }</kbd></dt><dd>{ *words }</dd></>
                 }) }
             </dl>

@@ -1,6 +1,6 @@
 //! A drill: an incident in the cluster of the open lab.
 
-use std::cell::RefCell;
+use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 
 use lab_incident::{Draw, Tries};
@@ -22,6 +22,8 @@ pub(super) const IS_GONE: &str =
 thread_local! {
     /// The cluster of the last drill, whose lab that drill has replaced.
     static CLUSTER: RefCell<Option<Rc<Session>>> = const { RefCell::new(None) };
+    /// Identifies the lab that a post-mortem has opened. It has the fault of its incident.
+    pub(super) static REPLAYED: Cell<Option<u64>> = const { Cell::new(None) };
     /// Why the last drill could not be drawn; empty if it could.
     pub(super) static REFUSAL: Store<String> = Store::new(String::new());
 }
@@ -34,7 +36,7 @@ pub(super) fn route() -> Route {
 /// The cluster of the open lab, or else that of the last drill.
 pub(super) fn cluster() -> Option<Rc<Session>> {
     let of_lab = |lab: &Lab| {
-        (lab.lesson.is_none() && lab.session.world().cluster().is_some())
+        (lab.lesson.is_none() && REPLAYED.get() != Some(lab.command_mark().0) && lab.session.world().cluster().is_some())
             .then(|| Rc::new(lab.session.clone()))
     };
     current_page()?.lab.read(of_lab).or_else(|| CLUSTER.with_borrow(Clone::clone))

@@ -87,6 +87,8 @@ impl NightState {
         let night = &mut *self.night.borrow_mut();
         let post_mortem = night.post_mortem(&lab.session).map_err(to_reason)?;
         night.is_closed = true;
+        // Another tab may have closed the same incident meanwhile.
+        night.is_retry |= is_kept_here() && record::load().has(night.lesson.fingerprint());
         // Somebody else's hand-in is not this learner's try.
         if is_kept_here() && self.learner.is_empty() && !night.is_retry {
             record::add(Try::of(night, post_mortem.results.marks()));

@@ -6,7 +6,7 @@ use yew::prelude::*;
 
 use super::hand_in::{Bundle, first_tries};
 use super::{Tools, address_of, drill, record};
-use crate::state::autosave::saved_lessons;
+use crate::state::autosave::{saved_lessons, tab};
 use crate::state::store::{Store, use_watch};
 use crate::widget::button::Button;
 use crate::widget::form::outcome;
@@ -98,6 +98,7 @@ fn Drill(OverviewProps { tools }: &OverviewProps) -> Html {
     html! {
         <section class="card stack">
             <h2>{ "Drill on your own cluster" }</h2>
+            if tab::load(&drill::route()).is_some() { <p><a href={format!("#{}", drill::route().fragment())}>{ "Go back to your last drill" }</a></p> }
             if let Some((name, lab)) = offer {
                 <p>{ format!("A drill plants a fault in a copy of {name}, the cluster of your lab.") }</p>
                 <div>{ Button::text(format!("Drill on {name}"), Callback::from(move |()| drill::start(lab.clone(), tools))).html() }</div>

@@ -146,13 +146,14 @@ fn open_in_lab(page: &Page, state: &NightState) -> Result<(), Reason> {
     let run = page.lab.read(|lab| state.night.borrow().both_branches(&lab.session)).map_err(to_reason)?;
     // A link would put the names of real servers into the browser's history.
     let mut lab = if run.is_imported() {
-        Lab::with_session(run, &Route::Imported)
+        Lab::with_session(run, &Route::PlanRun)
     } else {
         let link = link::keep(&run).map_err(to_reason)?;
         let mut lab = Lab::with_session(link::open(&link).map_err(to_reason)?.session, &Route::parse(&link));
         lab.opened_from = lab.route.fragment();
         lab
     };
+    drill::REPLAYED.set(Some(lab.command_mark().0));
     let route = lab.route.clone();
     lab.console
         .note("The Timeline has your night and the reference repair as branches. Press Run to watch one.");

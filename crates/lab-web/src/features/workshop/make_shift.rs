@@ -20,6 +20,11 @@ fn new_number() -> u32 {
     1 + (js_sys::Math::random() * 9_999.0) as u32
 }
 
+fn without_level(shift: &Shift) -> impl Iterator<Item = &'static Symptom> {
+    let chosen = Symptom::all().iter().filter(|it| shift.symptoms.is_empty() || shift.symptoms.contains(it));
+    chosen.filter(|it| shift.level.is_some_and(|level| !it.has_level(level)))
+}
+
 #[component]
 pub(crate) fn MakeShift() -> Html {
     let stored = || Shift::parse(&storage::load_own_or_last(DRAFT)?).ok();
@@ -80,6 +85,7 @@ pub(crate) fn MakeShift() -> Html {
                         </select>
                     </label>
                 </div>
+                { for without_level(&shift).map(|it| html! { <p class="quiet small">{ format!("“{}” has no cause of this level, so it gets another.", it.title) }</p> }) }
                 <fieldset class="shift-symptoms"><legend>{ "Symptoms (all, if you select none)" }</legend>{ for Symptom::all().iter().map(symptom) }</fieldset>
             </section>
             <section class="card stack wizard-field">

@@ -1,6 +1,7 @@
 //! How a computer checks its link to the domain, and reloads its policies (facts: directory §1, changes §4).
 
-use lab_world::fault::{Fault, FaultTarget, LOGON_RIGHT_REMOVED};
+use lab_world::fault::{FaultTarget, LOGON_RIGHT_REMOVED};
+use lab_world::upkeep::{TrustChange, Upkeep};
 
 use super::arguments::{ARGUMENTS, not_modelled};
 use super::program::{entered_host, exit_code};
@@ -40,7 +41,7 @@ pub(super) const NLTEST: Cmdlet = Cmdlet {
 pub(super) const GPUPDATE: Cmdlet = Cmdlet {
     name: "gpupdate.exe",
     aliases: &["gpupdate"],
-    synopsis: "Reloads the group policies of the current computer. Hyper-V then gives its VMs their logon right again.",
+    synopsis: "Reloads the group policies of the current computer. Hyper-V then gives its VMs their logon right back, until a wrong policy removes it again.",
     notes: &[
         "On Windows, a policy that is still wrong takes the right away again at its next refresh. In the lab, it does not.",
     ],
@@ -105,9 +106,8 @@ fn update_policies(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
         let message = "Computer policy could not be updated successfully, because of a lack of network connectivity to a domain controller.";
         return Err(ErrorRecord::refusal(Category::InvalidOperation, "PolicyNotUpdated", message));
     }
-    let fault = Fault { name: LOGON_RIGHT_REMOVED, target: FaultTarget::Host(host) };
-    if run.world().faults.contains(&fault) {
-        run.submit(Command::Clear(fault))?;
+    if run.world().has_fault(LOGON_RIGHT_REMOVED, FaultTarget::Host(host)) {
+        run.submit(Command::Upkeep(Upkeep::Trust(host, TrustChange::UpdatePolicies)))?;
     }
     run.emit_all(["Updating policy...", "Computer Policy update has completed successfully."]);
     Ok(())
