@@ -1,5 +1,6 @@
-// Does what the lab's program cannot do itself: starts it, says why it cannot start, and shows what is left after a
-// crash. A classic script, because browsers run no module from a file or in a sandboxed frame. The build writes the
+// Does what must work without the lab's program: starts it, says why it cannot start, moves between the regions of the
+// page, and shows what is left after a crash.
+// A classic script, because browsers run no module from a file or in a sandboxed frame. The build writes the
 // names of the program into this script's tag. `data-boot` on <html> is starting, ready or failed.
 (() => {
   const root = document.documentElement;
@@ -161,6 +162,25 @@
     element("crash").focus();
   }
 
+  // F6 moves between the regions of every page, as in desktop programs.
+
+  const REGIONS = "header:not(main *), main:not(:has(section[aria-label])), nav:not(header *), section[aria-label], section[aria-labelledby]";
+  // The place in a region that takes the focus. A region without one takes it itself.
+  const ENTRIES = '#lesson-title, #console-input, [role=option][tabindex="0"], [role=grid], .f-hotspots [role=button]';
+
+  /** @param {KeyboardEvent} event */
+  function moveToRegion(event) {
+    if (event.key !== "F6" || document.querySelector(":modal")) return;
+    event.preventDefault();
+    const isShown = (it) => it.getClientRects().length > 0 && it.getBoundingClientRect().height > 1;
+    const regions = [...document.querySelectorAll(REGIONS)].filter((it) => isShown(it) && it.textContent);
+    const at = regions.findLastIndex((it) => it.contains(document.activeElement));
+    const region = regions.at(event.shiftKey ? Math.max(at, 0) - 1 : (at + 1) % regions.length);
+    const entry = [...region.querySelectorAll(ENTRIES)].find((it) => isShown(it) && it.closest(REGIONS) === region);
+    if (!entry) region.tabIndex = -1;
+    (entry ?? region).focus();
+  }
+
   root.dataset.boot = "starting";
   // All folders of a host share one storage, so the keys of this copy begin with its folder.
   root.dataset.keys = `wolfpack:${new URL(url("./")).pathname}`;
@@ -181,6 +201,7 @@
     // The browser reports no change if a notice offers the original of the open link.
     if (link.matches(".toast a") && link.hash === location.hash) dispatchEvent(new Event("hashchange"));
   }, true);
+  addEventListener("keydown", moveToRegion);
   addEventListener("error", (event) => showCrash(event.error));
   addEventListener("unhandledrejection", (event) => showCrash(event.reason));
   addEventListener("DOMContentLoaded", start);

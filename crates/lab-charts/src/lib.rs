@@ -6,6 +6,7 @@
 
 mod axis;
 pub mod chart;
+mod description;
 pub mod element;
 pub mod inset;
 pub mod metrics;
@@ -17,6 +18,7 @@ mod svg;
 mod table;
 
 pub use chart::{ALL, Kind, Spec};
+pub use description::{Description, Section};
 pub use style::Style;
 pub use svg::{STYLE_SHEET, Size, Svg};
 pub use table::Table;

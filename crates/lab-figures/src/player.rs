@@ -372,6 +372,7 @@ impl Player {
         for (x, heading, take) in [(area.x, "Pinned", pinned), (area.right() - half, "Now", shown)] {
             // Only the second half, the present setting, answers to the pointer.
             sheet.hotspots.clear();
+            sheet.description.begin(heading);
             sheet.text((x + 2, area.y + 12), heading, Font::Name, "");
             take.reading.draw(sheet, Rect::new(x, area.y + 18, half, area.height - 18), &take.runs, None);
         }

@@ -3,7 +3,7 @@
 use std::fmt::Write as _;
 
 use lab_charts::inset::{Amounts, Lanes};
-use lab_charts::{Size, element};
+use lab_charts::{Description, Size, element};
 use lab_stage::drawing::{Font, Point, Rect};
 use lab_text::html::escape;
 use lab_view::mark::Mark;
@@ -49,7 +49,7 @@ pub struct Sheet {
     /// The charts that have a readout, each with its corner and size.
     charts: Vec<(Point, Size, Amounts)>,
     /// What the sheet shows, for those who cannot see it.
-    pub spoken: String,
+    pub description: Description,
 }
 
 /// A place that answers to the pointer.
@@ -82,7 +82,7 @@ impl Sheet {
             labels: Vec::new(),
             hotspots: Vec::new(),
             charts: Vec::new(),
-            spoken: String::new(),
+            description: Description::default(),
         }
     }
 
@@ -97,7 +97,7 @@ impl Sheet {
             r#"<svg xmlns="http://www.w3.org/2000/svg" width="{}" height="{}" viewBox="0 0 {width} {height}" role="img" aria-label="{}">{}</svg>"#,
             zoomed(width),
             zoomed(height),
-            escape(self.spoken.trim()),
+            escape(&self.description.sentences()),
             self.elements
         )
     }
@@ -130,7 +130,7 @@ impl Sheet {
     }
 
     pub(crate) fn say(&mut self, sentence: &str) {
-        self.spoken.extend([sentence, " "]);
+        self.description.say(sentence);
     }
 
     pub(crate) fn button(&mut self, rect: Rect, label: String, is_pressed: bool, changes: Vec<Change>) {

@@ -33,7 +33,11 @@ impl Audit {
     pub fn of(cause: &Cause, clusters: u32) -> Result<Self, LessonError> {
         if !cause.lesson.is_empty() && Member::named(&cause.lesson).is_none() {
             let line = cause.text.lines().position(|it| it.starts_with("lesson")).unwrap_or_default();
-            return Err(LessonError::new(line + 1, "lesson", format!("The course has no lesson '{}'.", cause.lesson)));
+            return Err(LessonError::new(
+                line + 1,
+                "lesson",
+                format!("The course has no lesson '{}'.", cause.lesson),
+            ));
         }
         let mut audit = Self::default();
         for (seed, level) in (0..clusters).zip(cause.levels().into_iter().cycle()) {

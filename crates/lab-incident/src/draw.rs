@@ -121,7 +121,10 @@ impl Tries {
             Err(why) => return Some(Err(why)),
         };
         if self.cluster.is_some() && own_cause.is_some() && !cause.needs.fit(setting.traits) {
-            return Some(Err(format!("The cause {} needs another kind of cluster. Its header says: {}.", cause.name, cause.needs.text)));
+            return Some(Err(format!(
+                "The cause {} needs another kind of cluster. Its header says: {}.",
+                cause.name, cause.needs.text
+            )));
         }
         // A given cluster stays as it is, so the cause has to change.
         let cause = match self.cluster.is_some()

@@ -74,7 +74,8 @@ impl Needs {
     pub(crate) fn read(fields: &mut Fields) -> Read<Self> {
         let written = |name: &str| Some(format!("{name}: {}", fields.peek(name)?));
         Ok(Self {
-            text: Vec::from_iter(["nodes", "storage", "witness", "windows"].into_iter().filter_map(written)).join("; "),
+            text: Vec::from_iter(["nodes", "storage", "witness", "windows"].into_iter().filter_map(written))
+                .join("; "),
             nodes: read_list(fields, "nodes", &NODES)?,
             storage: read_list(fields, "storage", &STORAGE)?,
             witness: read_list(fields, "witness", &WITNESSES)?,

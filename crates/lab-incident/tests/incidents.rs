@@ -119,7 +119,11 @@ fn removing_a_role_or_the_witness_is_harm() {
     let (night, mut lab) = with_cause("cluster-port");
     play(&night, &mut lab, "Set-ClusterQuorum -NoWitness; Wait-Lab 1m");
     assert_eq!(night.results(&lab).unwrap().harm, ["The cluster was left without a witness."]);
-    play(&night, &mut lab, "Get-ClusterGroup | ? GroupType -eq VirtualMachine | Remove-ClusterGroup -RemoveResources -Force");
+    play(
+        &night,
+        &mut lab,
+        "Get-ClusterGroup | ? GroupType -eq VirtualMachine | Remove-ClusterGroup -RemoveResources -Force",
+    );
     assert!(night.results(&lab).unwrap().harm.iter().any(|it| it.contains("is no longer a role")));
 }
 

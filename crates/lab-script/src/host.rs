@@ -93,7 +93,7 @@ pub trait Catalog {
     }
 
     /// Whether `Get-Command` lists it now.
-    fn offers(&self, _cmdlet: &crate::cmdlet::AnyCmdlet) -> bool {
+    fn offers(&self, _cmdlet: &crate::cmdlet::Cmdlet) -> bool {
         true
     }
 

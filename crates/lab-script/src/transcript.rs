@@ -6,6 +6,7 @@ use std::rc::Rc;
 
 use crate::error::{Ends, ErrorRecord};
 use crate::format::printer::{Piece, Printer};
+use crate::format::table::TableLine;
 use crate::meter::Meter;
 use crate::value::Value;
 
@@ -18,6 +19,8 @@ pub enum Item {
         values: Rc<[Value]>,
         /// As rendered for the console's width.
         lines: Vec<String>,
+        /// The lines that belong to a table, by their index.
+        tables: Vec<(usize, TableLine)>,
     },
     Error(ErrorRecord),
     Warning(String),
@@ -189,26 +192,27 @@ impl Transcript {
 
     /// Makes items of what the printer has ready.
     fn collect(&mut self) {
-        let (mut values, mut lines) = (Vec::new(), Vec::new());
+        let (mut values, mut lines, mut tables) = (Vec::new(), Vec::new(), Vec::new());
         for piece in self.printer.take() {
             if matches!(piece, Piece::Gap | Piece::Item(_)) {
-                self.add_objects(take(&mut values), take(&mut lines));
+                self.add_objects(take(&mut values), take(&mut lines), take(&mut tables));
             }
             match piece {
                 Piece::Line(line) => lines.push(line),
+                Piece::InTable(line) => tables.push((lines.len(), line)),
                 Piece::Shown(value) => values.push(value),
                 Piece::Gap => self.gaps += usize::from(self.has_printed),
                 Piece::Item(item) => self.add(*item),
             }
         }
-        self.add_objects(values, lines);
+        self.add_objects(values, lines, tables);
     }
 
-    fn add_objects(&mut self, values: Vec<Value>, lines: Vec<String>) {
+    fn add_objects(&mut self, values: Vec<Value>, lines: Vec<String>, tables: Vec<(usize, TableLine)>) {
         if !lines.is_empty() {
-            self.add(Item::Objects { values: values.into(), lines });
+            self.add(Item::Objects { values: values.into(), lines, tables });
         } else if !values.is_empty() {
-            self.items.push(Item::Objects { values: values.into(), lines });
+            self.items.push(Item::Objects { values: values.into(), lines, tables });
         }
     }
 

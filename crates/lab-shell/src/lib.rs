@@ -36,13 +36,14 @@ pub use cmdlet::weak_point;
 
 pub use lab::{Handle, Names};
 pub use lab_script::files::{Change, Offer, REAL_FOLDER, RealEntry, RealFolder, TextStyle};
+pub use lab_script::format::{TableLine, TablePart};
 use lab_script::suggest;
 pub use lab_script::{
     Category, Ends, ErrorRecord, Gap, IsOver, Item, Object, Outcome, Question, Run, ScriptParameter, Span,
     TimeSpan, Value, Word,
 };
-pub use windows_view::blind::is_offered_blind;
 pub use lab_script::{bind, complete, help, highlight, value};
 pub use remedy::remedy_line;
 pub use shell::{Before, Shell};
 pub use stored::{convert_lesson_script, with_windows_parameters};
+pub use windows_view::blind::is_offered_blind;

@@ -25,7 +25,6 @@ pub struct Before {
     interpreter: lab_script::Before,
     entered: Option<Name>,
     kept: cmdlet::windows::Kept,
-    /// The number of requests in the ticket.
 }
 
 impl Default for Shell {

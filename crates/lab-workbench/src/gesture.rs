@@ -97,14 +97,16 @@ fn remedy_by_hand(refusal: &Refusal) -> Option<String> {
         Refusal::NoCluster => "Press “Create a cluster…” first.".to_owned(),
         Refusal::HostNotRunning(host) => format!("Click {host}, and switch it on."),
         Refusal::Hardware(HardwareRefusal::ArrayInUse(..)) => "Remove its LUNs first.".to_owned(),
-        Refusal::NotANode(host) => format!("Drag {host} into the cluster first."),
+        Refusal::NotANode(host) => format!("Add {host} to the cluster first."),
         Refusal::FeatureMissing { host, .. } => format!("Click the role in {host} to install it."),
-        Refusal::NoNicOnPortalNetwork { host, network } => format!("Drag {network} onto {host} first."),
+        Refusal::NoNicOnPortalNetwork { host, network } => format!("Connect {host} to {network} first."),
         Refusal::NoSuchSwitch { switch, host } => format!("Add a virtual switch named {switch} to {host}."),
         Refusal::DiskOffline(_) => "Bring the disk online on one host first.".to_owned(),
         Refusal::DiskNotShared(_) => "Allow every node to see the LUN, and log each node in.".to_owned(),
         Refusal::VmHasLocalMedia(_) => "Eject the DVD first.".to_owned(),
-        Refusal::VmNotOnClusterStorage(vm) => format!("Drag {vm} onto a Cluster Shared Volume first."),
+        Refusal::VmNotOnClusterStorage(vm) => {
+            format!("Move the files of {vm} to a Cluster Shared Volume first.")
+        }
         Refusal::TargetBusy(_) => "Select the LUN, and let its target accept several initiators.".to_owned(),
         Refusal::Storage(StorageRefusal::DiskNotOffline { .. }) => "Take the disk offline first.".to_owned(),
         Refusal::Storage(StorageRefusal::LunInUse(_)) => "Remove the disk from the cluster first.".to_owned(),

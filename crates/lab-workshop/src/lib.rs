@@ -16,10 +16,10 @@ mod site;
 mod tests;
 mod worksheet;
 
-pub use site::tidy as site_address;
 pub use hand_in::HandIn;
 pub use pack::{Output, Pack};
 pub use shift::ShiftPack;
+pub use site::tidy as site_address;
 
 /// Turns a title into a file name without an extension.
 pub fn file_stem(words: &str) -> String {

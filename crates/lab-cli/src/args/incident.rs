@@ -27,7 +27,12 @@ pub(super) fn grammar() -> clap::Command {
             about_incident("show", show, "\n  wolfpack incident show 4711 --json")
                 .arg(flag("json", "Print it as one JSON object")),
             play(),
-            about_incident("link", link, "\n  wolfpack incident link 7 --cause my.cause.md --site https://lab.example/").arg(site()),
+            about_incident(
+                "link",
+                link,
+                "\n  wolfpack incident link 7 --cause my.cause.md --site https://lab.example/",
+            )
+            .arg(site()),
             command("test", test, "\n  wolfpack incident test my.cause.md").arg(positional_list(
                 "causes",
                 "CAUSES",
@@ -88,7 +93,9 @@ impl Given<'_> {
         Ok(Command::Incident(match self.name {
             "list" => Order::List { json },
             "show" => Order::Show { incident: self.which_incident()?, json },
-            "link" => Order::Link { incident: self.which_incident()?, site: self.one("site").unwrap_or_default() },
+            "link" => {
+                Order::Link { incident: self.which_incident()?, site: self.one("site").unwrap_or_default() }
+            }
             "play" => {
                 let script = self.path("script")?.map(wildcard::expand_one).transpose()?;
                 Order::Play { incident: self.which_incident()?, script, json }

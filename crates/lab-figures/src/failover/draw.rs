@@ -29,7 +29,7 @@ pub(super) fn draw(sheet: &mut Sheet, area: Rect, comparison: &Comparison, runs:
     };
     for ((place, lane), run) in places.into_iter().zip(&comparison.lanes).zip(runs) {
         let inside = sheet.card(place, &lane.name);
-        sheet.say(&format!("{}:", lane.name));
+        sheet.description.begin(&lane.name);
         let is_tall = inside.height >= 230;
         let sides = sides(run.session.world());
         let (hosts, users) = if is_tall {

@@ -50,8 +50,17 @@ pub(super) fn draw(sheet: &mut Sheet, area: Rect, picture: &Picture<'_>, is_choo
         let figures = describe_timing(moved);
         let at = if is_narrow { (area.x + LABELS, y + 29) } else { (x(moved.until()) + 8, y + 13) };
         sheet.text(at, &figures, Font::Note, "");
-        sheet.say(&format!("{name} migration: {figures}."));
     }
+}
+
+pub(super) fn describe(sheet: &mut Sheet, picture: &Picture<'_>) {
+    let known = picture.kinds.iter().filter(|_| sheet.tells_result());
+    let rows = known
+        .filter_map(|(kind, moved)| {
+            Some(vec![words::kind_name(*kind).to_owned(), describe_timing((*moved)?)])
+        })
+        .collect();
+    sheet.description.table("Migration types", &["Type", "Result"], rows);
 }
 
 fn describe_timing(moved: &Move) -> String {

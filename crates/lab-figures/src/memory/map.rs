@@ -6,8 +6,9 @@ use lab_view::moves::Move;
 
 use super::survey::{SIDE, Survey};
 use super::{LINKS, Setup, WRITE_RATES, link_text, words};
-use crate::sheet::{LINE, Sheet};
+use crate::sheet::{LINE, Sheet, span};
 
+pub(super) const TITLE: &str = "Users' wait in a live migration";
 /// The class of each shade, and its meaning.
 const SHADES: [(&str, &str); 3] =
     [("f-short", "under 1 s"), ("f-long", "longer"), ("f-broken", "disconnected")];
@@ -59,5 +60,26 @@ pub(super) fn draw(sheet: &mut Sheet, area: Rect, survey: &Survey, setup: Setup,
     sheet.text_around((place(1_000, 2).0, baseline), &link_text(1_000), Font::Note, "");
     sheet.text_before((plot.right(), baseline), &link_text(100_000), Font::Note, "");
     SHADES.iter().fold(plot.x, |x, (class, meaning)| sheet.key((x, area.y + 10), class, meaning));
-    sheet.say("A map shows the downtime for each network speed and write rate.");
+}
+
+/// Every second square each way, which is as much as one can follow by ear.
+pub(super) fn describe(sheet: &mut Sheet, survey: &Survey, setup: Setup) {
+    let lines = || (0..SIDE).step_by(2);
+    let cell = |column, row| match survey
+        .square(setup, column, row)
+        .filter(|_| survey.has_played(setup, column, row))
+    {
+        None => "not simulated yet".to_owned(),
+        Some(moved) if words::breaks_connections(moved.downtime()) => {
+            format!("{}, disconnected", span(moved.downtime()))
+        }
+        Some(moved) => span(moved.downtime()),
+    };
+    let row = |row: usize| {
+        let writes = format!("{} MB/s", WRITE_RATES[2 * row]);
+        [writes].into_iter().chain(lines().map(|column| cell(column, row))).collect()
+    };
+    let links = Vec::from_iter(lines().map(|column| link_text(LINKS[2 * column])));
+    let columns = Vec::from_iter(["Write rate"].into_iter().chain(links.iter().map(String::as_str)));
+    sheet.description.table(TITLE, &columns, lines().map(row).collect());
 }

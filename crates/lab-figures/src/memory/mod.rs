@@ -236,6 +236,9 @@ impl Reading for FinishedMigration {
             });
         };
         picture.draw_with(sheet, area, Some(&map));
+        if sheet.tells_result() {
+            map::describe(sheet, &survey, self.setup);
+        }
     }
 
     fn overlays_pinned(&self) -> bool {

@@ -34,12 +34,12 @@ impl Picture<'_> {
 
     pub(super) fn draw_with(&self, sheet: &mut Sheet, area: Rect, map: Option<DrawMap<'_>>) {
         let rest = self.draw_hosts(sheet, area);
+        steps::describe(sheet, self);
+        kinds::describe(sheet, self);
         let panels: [(&str, &str, i32, DrawMap<'_>); 3] = [
             ("Steps", steps::title(self.shown.kind), 11, &|sheet, area| steps::draw(sheet, area, self)),
             ("What is left", "What is left to send", 9, &|sheet, area| left::draw(sheet, area, self)),
-            ("Map", "Users' wait in a live migration", 11, &|sheet, area| {
-                map.into_iter().for_each(|map| map(sheet, area))
-            }),
+            ("Map", super::map::TITLE, 11, &|sheet, area| map.into_iter().for_each(|map| map(sheet, area))),
         ];
         let panels = &panels[..2 + usize::from(map.is_some())];
         let draw_kinds = |sheet: &mut Sheet, area| {

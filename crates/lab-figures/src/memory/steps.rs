@@ -56,8 +56,18 @@ pub(super) fn draw(sheet: &mut Sheet, area: Rect, picture: &Picture<'_>) {
             span(step.took())
         };
         sheet.text((bar.right() + 6, baseline), &figures, font, ink);
-        sheet.say(&format!("{label}: {figures}."));
     }
+}
+
+pub(super) fn describe(sheet: &mut Sheet, picture: &Picture<'_>) {
+    let is_told =
+        |step: &&Step| step.kind != StepKind::Setup && (sheet.tells_result() || step.from < picture.now());
+    let row = |step: &Step| {
+        let users = if step.kind.is_downtime() { "wait" } else { "are served" };
+        vec![words::label(step.kind), step.size.to_string(), span(step.took()), users.to_owned()]
+    };
+    let rows = picture.shown.steps.iter().filter(is_told).map(row).collect();
+    sheet.description.table(title(picture.shown.kind), &["Step", "To send", "Time", "Users"], rows);
 }
 
 /// At most this many rows. Steps in the middle give way to a `None`, but the one under way stays in view.

@@ -8,9 +8,13 @@ use lab_view::mark::Mark;
 use lab_world::World;
 use lab_world::state::Power;
 
-use super::{Disruption, VOTERS, Votes, WITNESS, is_running, sides, toggle, vote_words, words};
+use super::{Disruption, Round, VOTERS, Votes, WITNESS, is_running, sides, toggle, vote_words, words};
 use crate::sheet::{GAP, LINE, PAD, Sheet, columns, is_roomy, split_off_top};
 
+const WITNESS_NAME: &str = "Witness";
+const ROUNDS: &str = "The votes, step by step";
+const COUNTS: [&str; 2] = ["At the failure", "After the recount"];
+const VERDICTS: &str = "Failures it survives from full health";
 /// A mark for the cut, with a grip to drag it by.
 const GRIP: &str = "M-9-9h18v18h-18z";
 const SCISSORS: &str = "M-4-5 3 3M4-5-3 3M-2 4a2 2 0 1 0-4 0 2 2 0 0 0 4 0M6 4a2 2 0 1 0-4 0 2 2 0 0 0 4 0";
@@ -24,11 +28,13 @@ pub(super) fn draw(sheet: &mut Sheet, area: Rect, votes: &Votes, session: &Sessi
     let (voters, bars) = split_off_top(inside, inside.height * 58 / 100);
     draw_voters(sheet, voters, votes, session, &sides);
     draw_bars(sheet, bars, &sides);
+    describe_rounds(sheet, votes, session);
+    describe_verdicts(sheet, votes);
     if is_roomy(area) {
         let halves = columns(bottom, &[3, 2]);
-        let inside = sheet.card(halves[0], "The votes, step by step");
+        let inside = sheet.card(halves[0], ROUNDS);
         draw_rounds(sheet, inside, votes, session);
-        let inside = sheet.card(halves[1], "Failures it survives from full health");
+        let inside = sheet.card(halves[1], VERDICTS);
         sheet.result_panel(inside, |sheet, area| draw_verdicts(sheet, area, votes));
     } else {
         match sheet.tabs(bottom, &["What it survives", "Step by step"]) {
@@ -137,7 +143,7 @@ fn draw_witness(
         vote => ("f-up", vote_words(vote).0),
     };
     sheet.rect(rect, 8, class);
-    let end = sheet.text((rect.x + 24, rect.y + 17), "Witness", Font::Name, "");
+    let end = sheet.text((rect.x + 24, rect.y + 17), WITNESS_NAME, Font::Name, "");
     sheet.text((end + GAP, rect.y + 17), state, Font::Note, "");
     sheet.say(&format!("The witness: {state}."));
     let is_lost = votes.settings.get(VOTERS[WITNESS].0) > 0;
@@ -192,16 +198,19 @@ fn side_name(nodes: NodeSet) -> String {
     }
 }
 
+fn voters(side: &VoteCount) -> Vec<(&'static str, Vote)> {
+    let nodes = (1..=WITNESS as u32).map(|id| (VOTERS[id as usize - 1].1, side.vote_of(NodeId(id))));
+    nodes.chain([(WITNESS_NAME, side.witness_vote())]).collect()
+}
+
 /// The votes that are present, then those that are missing, and a line at half. `first` is the place of one vote.
 fn draw_bar(sheet: &mut Sheet, first: Rect, side: &VoteCount, has_names: bool) {
-    let nodes = (1..=WITNESS as u32).map(|id| (VOTERS[id as usize - 1].1, side.vote_of(NodeId(id))));
-    let witness = if first.width > 56 { "Witness" } else { "W" };
-    let voters: Vec<(&str, Vote)> = nodes.chain([(witness, side.witness_vote())]).collect();
     let mut rect = Rect { width: first.width - 2, ..first };
     for (wanted, class, ink) in
         [(Vote::Present, "vote-present", "f-on-accent"), (Vote::Missing, "f-missing", "")]
     {
-        for (name, _) in voters.iter().filter(|(_, vote)| *vote == wanted) {
+        for (name, _) in voters(side).into_iter().filter(|(_, vote)| *vote == wanted) {
+            let name = if name == WITNESS_NAME && first.width <= 56 { "W" } else { name };
             sheet.rect(rect, 3, class);
             if has_names {
                 sheet.text_around((rect.centre().0, rect.centre().1 + 4), name, Font::Strong, ink);
@@ -232,8 +241,8 @@ fn draw_rounds(sheet: &mut Sheet, area: Rect, votes: &Votes, session: &Session) 
     let pitch = ((area.height - LINE) / rounds.len().min(room) as i32).min(24);
     let (left, column) = (area.x + 80, (area.width - 80) / 2);
     let cell = ((column - 50) / VOTERS.len() as i32).min(20);
-    sheet.text((left, area.y + 10), "At the failure", Font::Note, "");
-    sheet.text((left + column, area.y + 10), "After the recount", Font::Note, "");
+    sheet.text((left, area.y + 10), COUNTS[0], Font::Note, "");
+    sheet.text((left + column, area.y + 10), COUNTS[1], Font::Note, "");
     for (y, round) in (area.y + LINE..).step_by(pitch as usize).zip(rounds.iter().take(room)) {
         let baseline = y + pitch / 2 + 4;
         let is_reached = round.from <= session.now();
@@ -264,6 +273,32 @@ fn draw_verdicts(sheet: &mut Sheet, area: Rect, votes: &Votes) {
     for (y, (loss, mark, verdict)) in (area.y + 12..).step_by(pitch as usize).zip(verdicts) {
         sheet.text((area.x, y), loss, Font::Note, "ink-full");
         sheet.status((area.x + 190, y), mark, verdict);
-        sheet.say(&format!("{loss}: {verdict}."));
+    }
+}
+
+fn describe_rounds(sheet: &mut Sheet, votes: &Votes, session: &Session) {
+    let count = |side: &VoteCount| {
+        let present = voters(side).into_iter().filter(|it| it.1 == Vote::Present).map(|it| it.0);
+        format!("{}: {}", side.fraction(), Vec::from_iter(present).join(", "))
+            .trim_end_matches(": ")
+            .to_owned()
+    };
+    let row = |round: &Round| {
+        let recount = match is_running(&round.settled) {
+            _ if session.now() < round.until => "not yet".to_owned(),
+            true => count(&round.settled[0]),
+            false => "stopped".to_owned(),
+        };
+        vec![words::label(round.blow), count(round.survivors_at_failure()), recount]
+    };
+    let rows = votes.rounds.iter().filter(|round| round.from <= session.now()).map(row).collect();
+    sheet.description.table(ROUNDS, &["Failure", COUNTS[0], COUNTS[1]], rows);
+}
+
+fn describe_verdicts(sheet: &mut Sheet, votes: &Votes) {
+    if sheet.tells_result() {
+        let verdicts = lab_view::matrix::verdicts(votes.trials.borrow().matrix());
+        let rows = verdicts.into_iter().map(|(loss, _, verdict)| vec![loss.to_owned(), verdict.to_owned()]);
+        sheet.description.table(VERDICTS, &["Failure", "Outcome"], rows.collect());
     }
 }

@@ -123,8 +123,13 @@ pub(super) fn outcome(round: &Round) -> String {
             "The cluster keeps running, because it has not lost a vote.".to_owned()
         }
         (_, true) if settled.held() == settled.total() => format!(
-            "The cluster keeps running, because it kept a majority. Dynamic quorum has counted again, and it now has {}.",
-            share(settled)
+            "The cluster keeps running, because it kept a majority. Dynamic quorum has counted again, and it now has {}.{}",
+            share(settled),
+            match (at_failure.witness_vote(), settled.witness_vote()) {
+                (Vote::Withdrawn, Vote::Present) => " The witness votes again.",
+                (Vote::Present, Vote::Withdrawn) => " The witness no longer votes.",
+                _ => "",
+            }
         ),
         (_, true) => {
             format!("The cluster keeps running, because it has {}, which is a majority.", share(settled))

@@ -12,6 +12,7 @@ use super::sites::{AT_PRIMARY, LOST};
 use super::words::{byte_rate, duration, kilometres};
 use crate::sheet::{LINE, Sheet, columns, scaled};
 
+pub(super) const TITLE: &str = "Same fire, other kind of copy";
 /// Each column has a heading, a class for its bars, and the least span that fills a bar.
 const COLUMNS: [(&str, &str, SimDuration); 3] = [
     ("Lost data", LOST, SimDuration::from_secs(600)),
@@ -69,7 +70,13 @@ pub(super) fn draw(sheet: &mut Sheet, area: Rect, histories: &[Option<Rc<History
                 sheet.rect(Rect::new(place.x, top + 33, width, 5), 1, class);
             }
         }
-        let [(lost, _), (downtime, _), (delay, _)] = cells;
-        sheet.say(&format!("{name}: lost data {lost}, downtime {downtime}, write delay {delay}."));
     }
+}
+
+pub(super) fn describe(sheet: &mut Sheet, histories: &[Option<Rc<History>>]) {
+    let row = |((_, name), history): ((_, &str), &Option<Rc<History>>)| {
+        Some([name.to_owned()].into_iter().chain(cells(history.as_ref()?).map(|it| it.0)).collect())
+    };
+    let columns = ["Kind of copy", COLUMNS[0].0, COLUMNS[1].0, COLUMNS[2].0];
+    sheet.description.table(TITLE, &columns, KINDS.into_iter().zip(histories).filter_map(row).collect());
 }

@@ -134,7 +134,7 @@ impl Reading for Disaster {
             let inside = sheet.card(cards[0], "Data at risk, lost data and downtime");
             timeline::draw_fire_button(sheet, cards[0], moment);
             timeline::draw(sheet, inside, moment, pinned);
-            let inside = sheet.card(cards[1], "Same fire, other kind of copy");
+            let inside = sheet.card(cards[1], kinds::TITLE);
             kinds::draw(sheet, inside, &compared, history.setup.kind);
         } else {
             let (open, inside) = sheet.tabs(rest, &["Timeline", "Compare"]);
@@ -144,6 +144,7 @@ impl Reading for Disaster {
                 _ => kinds::draw(sheet, inside, &compared, history.setup.kind),
             }
         }
+        kinds::describe(sheet, &compared);
     }
 
     fn overlays_pinned(&self) -> bool {

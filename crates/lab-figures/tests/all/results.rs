@@ -127,7 +127,8 @@ fn the_memory_copy_names_what_limits_its_rate() {
         ("&link=25000&transport=compression", "the speed of compression"),
         ("&link=25000&transport=smb", "its SMB connections"),
     ] {
-        let spoken = open(&format!("figure-migration{settings}")).draw((1_000, 600)).unwrap().spoken;
+        let spoken =
+            open(&format!("figure-migration{settings}")).draw((1_000, 600)).unwrap().description.sentences();
         assert!(spoken.contains(&format!("Limited by {limit}.")), "{settings}: {spoken}");
     }
 }

@@ -22,7 +22,7 @@ fn in_lab(player: &Player) -> Recovery {
 }
 
 fn spoken(player: &Player) -> String {
-    player.draw((1_088, 610)).expect("the runs have finished").spoken
+    player.draw((1_088, 610)).expect("the runs have finished").description.sentences()
 }
 
 fn labels(player: &Player) -> Vec<&str> {
@@ -122,11 +122,14 @@ fn table_shows_the_same_fire_with_each_kind_of_copy() {
     while player.has_work() {
         player.work();
     }
-    let table = "Hyper-V Replica: lost data 4 min 20 s, downtime 5 min 32 s, write delay none. \
-        Synchronous: lost data none, downtime 4 min 57 s, write delay 5.2 ms. \
-        Asynchronous: lost data 2.5 ms, downtime 5 min 33 s, write delay 200 µs. \
-        None: lost data everything, downtime no end, write delay none. ";
-    assert!(spoken(&player).ends_with(table), "{}", spoken(&player));
+    let sheet = player.draw((390, 500)).expect("the runs have finished");
+    let table = [
+        ["Hyper-V Replica", "4 min 20 s", "5 min 32 s", "none"],
+        ["Synchronous", "none", "4 min 57 s", "5.2 ms"],
+        ["Asynchronous", "2.5 ms", "5 min 33 s", "200 µs"],
+        ["None", "everything", "no end", "none"],
+    ];
+    assert_eq!(sheet.description.rows("Same fire, other kind of copy"), table);
 }
 
 #[test]

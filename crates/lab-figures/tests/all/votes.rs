@@ -34,7 +34,7 @@ fn assert_one_count(address: &str) {
     for index in 0..track.chapters.len() {
         player.scrub(track.places(index).1);
         let counts = counts_in_the_lab(&player);
-        let spoken = player.draw((1_568, 900)).expect("it can be drawn").spoken;
+        let spoken = player.draw((1_568, 900)).expect("it can be drawn").description.sentences();
         let place = format!("{address}, chapter {index}: {} / {spoken}", sentence(&player));
         let mut expected: Vec<_> = counts.iter().map(|side| (side.held().0, side.total().0)).collect();
         assert!(fractions(sentence(&player)).iter().all(|it| expected.contains(it)), "{place}");

@@ -48,7 +48,11 @@ fn task_text(number: usize, drawn: &Drawn<'_, Task<'_>>) -> String {
         format!("\n{words}\n"),
         step.checks.iter().map(check).collect(),
         block("solution", solution.map_or("", |it| &it.text)),
-        step.right_ways.iter().filter(|_| lesson.view_of(step) != View::Full).map(|it| block("right", &it.text)).collect(),
+        step.right_ways
+            .iter()
+            .filter(|_| lesson.view_of(step) != View::Full)
+            .map(|it| block("right", &it.text))
+            .collect(),
         block("answer", &step.answer.text),
     ]
     .concat()

@@ -65,7 +65,10 @@ fn damage(start: &Session, end: &Session) -> Vec<(Victim, String)> {
         if !end.world().vms.contains(vm) {
             all.push((Victim::Deleted(vm), format!("{name} was deleted.")));
         } else if world.vms[vm].group.is_some() && end.world().vms[vm].group.is_none() {
-            all.push((Victim::Unprotected(vm), format!("{name} is no longer a role, so it cannot fail over.")));
+            all.push((
+                Victim::Unprotected(vm),
+                format!("{name} is no longer a role, so it cannot fail over."),
+            ));
         } else if reason.is_none() && lost > NOTICEABLE {
             all.push((
                 Victim::Interrupted(vm),

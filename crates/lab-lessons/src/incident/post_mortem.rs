@@ -127,7 +127,8 @@ impl Night {
         let lines =
             if journal.len() <= MOST_ACTIONS { self.checker(&work.lab).recorded_lines() } else { Vec::new() };
         // What a team did is in its reply.
-        let is_of_team = |time| work.requests.iter().any(|it| it.has_found_fault && it.sent + REQUEST_TIME == time);
+        let is_of_team =
+            |time| work.requests.iter().any(|it| it.has_found_fault && it.sent + REQUEST_TIME == time);
         // The lab records some work of Windows' cmdlets with its own, which the learner cannot have typed.
         let commands = journal.iter().zip(lines).filter_map(|(entry, line)| {
             let cmdlet = line.text.split(' ').next().unwrap_or_default();

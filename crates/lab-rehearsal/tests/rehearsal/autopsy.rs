@@ -9,7 +9,8 @@ use crate::support::read;
 #[test]
 fn an_autopsy_has_the_cause_of_its_seed_and_its_files_hold_the_evidence() {
     for seed in 1..=4 {
-        let (autopsy, (night, lab)) = (Autopsy::of(seed).unwrap(), Draw::of(Autopsy::incident_seed(seed)).night().unwrap());
+        let (autopsy, (night, lab)) =
+            (Autopsy::of(seed).unwrap(), Draw::of(Autopsy::incident_seed(seed)).night().unwrap());
         assert_eq!(autopsy.cause, night.incident().cause.name);
         assert!(autopsy.choices.len() >= 3 && autopsy.choices.iter().any(|it| it.name == autopsy.cause));
         assert!(autopsy.targets.iter().all(|it| autopsy.suspects.contains(it)), "{seed}");

@@ -12,6 +12,7 @@ use crate::error::ErrorRecord;
 use crate::meter::Meter;
 use crate::value::Value;
 use printer::{Piece, Printer};
+pub use table::{TableLine, TablePart};
 
 pub const DEFAULT_WIDTH: usize = 120;
 

@@ -2,12 +2,13 @@
 //! get a table for each type. A value becomes text at once, because the script may change it afterwards.
 
 use std::mem::take;
+use std::rc::Rc;
 
 use super::cell::{SHOWN_ITEMS, cell_text, plain_text};
 use super::default_view::{self, Field};
 use super::list::list_lines;
 use super::report::Edge;
-use super::table::{Overflow, Table};
+use super::table::{Overflow, Table, TableLine, TablePart};
 use super::{CUT_OFF, DEFAULT_WIDTH, MAX_BYTES, MAX_WIDTH, OVERHEAD};
 use crate::error::ErrorRecord;
 use crate::meter::Meter;
@@ -21,6 +22,8 @@ const OPENED_LEVELS: u32 = 3;
 #[derive(Clone)]
 pub(crate) enum Piece {
     Line(String),
+    /// The next line belongs to a table.
+    InTable(TableLine),
     /// A blank line around a table or list.
     Gap,
     /// The value that the lines before it show.
@@ -67,6 +70,8 @@ pub(crate) struct Printer {
     first_columns: Option<Vec<String>>,
     waiting: Vec<Pending>,
     ready: Vec<Piece>,
+    /// Of the lines that the open report has yet to print, the last first.
+    shapes: Vec<Option<TableLine>>,
     /// The last thing printed was an object of a list, so a blank line is due.
     after_list: bool,
     /// The last thing printed was a row.
@@ -130,6 +135,7 @@ impl Printer {
     }
 
     pub(crate) fn end_statement(&mut self) {
+        self.shapes.clear();
         self.close_host_block();
         self.after_values = false;
     }
@@ -156,13 +162,17 @@ impl Printer {
     /// Lays out the rows that wait. The table stays open, and widens if a later row needs it.
     pub(crate) fn flush_table(&mut self) {
         let Some(OpenBlock { form: BlockKind::Table(table, _), .. }) = &self.open else { return };
-        let widths = table.widths(self.width());
+        let widths: Rc<[usize]> = table.widths(self.width()).into();
+        let pieces =
+            |(part, line)| [Piece::InTable(TableLine { part, widths: widths.clone() }), Piece::Line(line)];
         for waiting in take(&mut self.waiting) {
             match waiting {
                 Pending::Header => {
-                    self.ready.extend(table.header(&widths).take(DEFAULT_WIDTH).map(Piece::Line))
+                    self.ready.extend(table.header(&widths).take(DEFAULT_WIDTH).flat_map(pieces))
                 }
-                Pending::Row(row) => self.ready.extend(table.row(&row, &widths).map(Piece::Line)),
+                Pending::Row(row) => self
+                    .ready
+                    .extend(table.row(&row, &widths).flat_map(|line| pieces((TablePart::Row, line)))),
                 Pending::Other(piece) => self.ready.push(piece),
             }
         }
@@ -192,6 +202,10 @@ impl Printer {
 
     fn edge(&mut self, edge: &Edge) {
         self.first_columns = None;
+        self.shapes.clear();
+        if let Edge::Start { shapes, .. } = edge {
+            self.shapes.extend(shapes.iter().rev().cloned());
+        }
         match edge {
             Edge::Fresh => self.close(),
             Edge::Done => self.end(),
@@ -204,6 +218,9 @@ impl Printer {
 
     fn text(&mut self, text: &str) {
         self.interrupt();
+        if let Some(shape) = self.shapes.pop().flatten() {
+            self.push(Piece::InTable(shape));
+        }
         text.split('\n').for_each(|line| self.line(line.trim_end_matches('\r').to_string()));
     }
 

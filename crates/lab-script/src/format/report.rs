@@ -5,7 +5,7 @@ use std::rc::Rc;
 
 use super::cell::{Align, length};
 use super::list::list_lines;
-use super::table::Table;
+use super::table::{Table, TableLine, TablePart};
 use super::{CUT_OFF, MAX_BYTES, MAX_WIDTH, OVERHEAD};
 use crate::dotnet::{Class, Native};
 use crate::value::Value;
@@ -50,29 +50,29 @@ type Lines<'r> = Box<dyn Iterator<Item = String> + 'r>;
 impl Report {
     /// The values to send down the pipeline.
     pub(crate) fn values(self: &Rc<Self>, width: usize) -> Vec<Value> {
-        let lines = self.lines(width.clamp(1, MAX_WIDTH));
-        let start = Edge::Start { report: self.clone(), width, lines: lines.len() };
+        let (lines, shapes): (Vec<_>, _) = self.lines(width.clamp(1, MAX_WIDTH)).into_iter().unzip();
+        let start = Edge::Start { report: self.clone(), width, shapes };
         let edge = |edge| [Value::Native(Rc::new(edge))];
         edge(start).into_iter().chain(lines.into_iter().map(Value::from)).chain(edge(Edge::End)).collect()
     }
 
-    fn lines(&self, width: usize) -> Vec<String> {
+    fn lines(&self, width: usize) -> Vec<(String, Option<TableLine>)> {
         let (mut lines, mut bytes) = (Vec::new(), 0);
         let gaps = if matches!(self.layout, Layout::List) { 2 } else { 1 };
         for mut group in self.entries.chunk_by(|_, next| !matches!(next, Entry::Group(_))) {
             if let [Entry::Group(heading), rest @ ..] = group {
-                lines.extend(vec![String::new(); if lines.is_empty() { 0 } else { gaps }]);
-                lines.extend([format!("   {heading}"), String::new()]);
+                lines.extend(vec![(String::new(), None); if lines.is_empty() { 0 } else { gaps }]);
+                lines.extend([format!("   {heading}"), String::new()].map(|line| (line, None)));
                 group = rest;
             }
-            let mut write = |line: String| {
+            let mut write = |line: String, shape| {
                 // Padding is work, even where it is trimmed away.
                 bytes += line.len().max(width / 8) + OVERHEAD;
-                lines.push(line);
+                lines.push((line, shape));
                 bytes < MAX_BYTES
             };
             if !self.write_group(group, width, &mut write) {
-                lines.push(CUT_OFF.to_string());
+                lines.push((CUT_OFF.to_string(), None));
                 break;
             }
         }
@@ -80,23 +80,30 @@ impl Report {
     }
 
     /// Writes lines until `write` refuses, and returns whether all were written.
-    fn write_group(&self, group: &[Entry], width: usize, write: &mut dyn FnMut(String) -> bool) -> bool {
+    fn write_group(
+        &self,
+        group: &[Entry],
+        width: usize,
+        write: &mut dyn FnMut(String, Option<TableLine>) -> bool,
+    ) -> bool {
         match &self.layout {
             Layout::Table { table, has_header } => {
                 let mut table = table.clone();
                 group.iter().for_each(|entry| table.measure(entry.cells()));
-                let widths = table.widths(width);
-                (!has_header || table.header(&widths).all(&mut *write))
+                let widths: Rc<[usize]> = table.widths(width).into();
+                let shape = |part| Some(TableLine { part, widths: widths.clone() });
+                (!has_header || table.header(&widths).all(|(part, line)| write(line, shape(part))))
                     && group.iter().all(|entry| match entry {
-                        Entry::Text(text) => write(text.clone()),
-                        row => table.row(row.cells(), &widths).all(&mut *write),
+                        Entry::Text(text) => write(text.clone(), None),
+                        row => table.row(row.cells(), &widths).all(|line| write(line, shape(TablePart::Row))),
                     })
             }
             Layout::List => group.iter().enumerate().all(|(at, entry)| {
                 let follows_object = matches!(group[..at].last(), Some(Entry::Properties(_)));
-                (!follows_object || write(String::new())) && format_list(entry, width).all(&mut *write)
+                (!follows_object || write(String::new(), None))
+                    && format_list(entry, width).all(|line| write(line, None))
             }),
-            Layout::Wide(columns) => format_wide(group, *columns, width).all(write),
+            Layout::Wide(columns) => format_wide(group, *columns, width).all(|line| write(line, None)),
         }
     }
 }
@@ -136,7 +143,8 @@ pub(crate) enum Edge {
     Start {
         report: Rc<Report>,
         width: usize,
-        lines: usize,
+        /// For each line, how it belongs to a table.
+        shapes: Vec<Option<TableLine>>,
     },
     End,
     /// Before the objects of Out-Host: they do not join the open table.
@@ -162,7 +170,8 @@ impl fmt::Display for Edge {
 
 /// If the values begin with a whole report of another width: the same for this width, and how many values it replaces.
 pub(super) fn refitted(values: &[Value], wanted: usize) -> Option<(Vec<Value>, usize)> {
-    let Edge::Start { report, width, lines } = values.first()?.native()? else { return None };
+    let Edge::Start { report, width, shapes } = values.first()?.native()? else { return None };
+    let lines = shapes.len();
     let is_whole = matches!(values.get(lines + 1)?.native()?, Edge::End);
     (is_whole && *width != wanted).then(|| (report.values(wanted), lines + 2))
 }

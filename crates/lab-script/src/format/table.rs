@@ -1,5 +1,7 @@
 //! Tables: a header, dashes, rows.
 
+use std::rc::Rc;
+
 use super::cell::{Align, length, wrapped};
 use super::{DEFAULT_WIDTH, MAX_WIDTH};
 
@@ -23,6 +25,33 @@ pub(crate) enum Overflow {
     CutWidest,
     /// The text continues on the next line.
     Wrap,
+}
+
+/// How a printed line belongs to a table.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct TableLine {
+    pub part: TablePart,
+    pub(crate) widths: Rc<[usize]>,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum TablePart {
+    Titles,
+    Dashes,
+    Row,
+}
+
+impl TableLine {
+    /// Cuts the line into one piece for each column, with its padding.
+    pub fn cells<'a>(&self, mut line: &'a str) -> Vec<&'a str> {
+        let cut = |width: &usize| {
+            let end = line.char_indices().nth(width + 1).map_or(line.len(), |(at, _)| at);
+            let cell;
+            (cell, line) = line.split_at(end);
+            cell
+        };
+        self.widths.iter().map(cut).collect()
+    }
 }
 
 #[derive(Clone, Debug)]
@@ -101,11 +130,12 @@ impl Table {
     }
 
     /// Titles and dashes.
-    pub(super) fn header(&self, widths: &[usize]) -> impl Iterator<Item = String> {
+    pub(super) fn header(&self, widths: &[usize]) -> impl Iterator<Item = (TablePart, String)> {
         let columns = || self.headings.iter().zip(widths);
         let titles = columns().map(|(heading, width)| wrapped(&heading.title, *width));
         let dashes = columns().map(|(heading, width)| vec!["-".repeat(length(&heading.title).min(*width))]);
-        self.lines(titles.collect(), widths).chain(self.lines(dashes.collect(), widths))
+        let titles = self.lines(titles.collect(), widths).map(|line| (TablePart::Titles, line));
+        titles.chain(self.lines(dashes.collect(), widths).map(|line| (TablePart::Dashes, line)))
     }
 
     /// The lines of a row. They are made on demand, so that the caller can stop at its limit.

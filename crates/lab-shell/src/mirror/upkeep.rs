@@ -136,7 +136,8 @@ fn of_vm(world: &World, id: VmId, change: &VmChange) -> Line {
 }
 
 fn of_trust(world: &World, id: HostId, change: TrustChange) -> Line {
-    let host = world.host_name(id).as_str();
+    let name = world.host_name(id);
+    let host = name.as_str();
     let lab = Line::new("Set-LabHost").arg(host);
     match change {
         TrustChange::Clock(seconds) => lab.name("Clock", format!("{seconds:+}s")),

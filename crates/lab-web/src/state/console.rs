@@ -8,7 +8,11 @@ use lab_session::Session;
 use lab_shell::{IsOver, Item};
 use yew::prelude::*;
 
+use super::console_speech::Speech;
 use super::lab::Lab;
+
+/// The id of the first block that answers the last command.
+pub(crate) const LATEST_ID: &str = "console-latest";
 
 /// The most blocks that the log keeps.
 const MAX_LINES: usize = 2_000;
@@ -52,7 +56,8 @@ pub struct Console {
     next_serial: u64,
     /// Errors before this serial belong to an earlier step of a lesson.
     step_serial: u64,
-    pub(crate) spoken: String,
+    /// The last announcement, with a number that changes with each.
+    spoken: (u64, String),
 }
 
 impl Default for Console {
@@ -78,7 +83,7 @@ impl Console {
             lines: Rc::new(Vec::new()),
             next_serial: 0,
             step_serial: 0,
-            spoken: String::new(),
+            spoken: Default::default(),
         };
         console.log(LineKind::Note, GREETING);
         console
@@ -89,9 +94,13 @@ impl Console {
         self.lines.clone()
     }
 
-    /// A summary of the last output, for the ARIA live region.
-    pub fn spoken(&self) -> &str {
+    pub(crate) fn spoken(&self) -> &(u64, String) {
         &self.spoken
+    }
+
+    /// Tells a screen reader, without an entry in the log.
+    pub(crate) fn speak(&mut self, text: String) {
+        self.spoken = (self.spoken.0 + 1, text);
     }
 
     /// The prompt. In a remote session it names the host.
@@ -152,10 +161,12 @@ impl Console {
         self.put_files();
     }
 
-    /// Logs the blocks, and announces the start of the last one to screen readers.
+    /// Logs the blocks, and announces them to screen readers.
     fn print_and_announce(&mut self, blocks: Vec<OutputBlock>) {
-        if let Some(summary) = summary(&blocks) {
-            self.spoken = summary.to_owned();
+        if !blocks.is_empty() {
+            let mut speech = Speech::default();
+            speech.add(&blocks);
+            self.speak(speech.text());
         }
         self.print(blocks);
     }
@@ -217,7 +228,7 @@ impl Console {
     /// Logs the text and announces it to screen readers.
     pub(crate) fn announce(&mut self, kind: LineKind, text: &str) {
         self.log(kind, text);
-        self.spoken = text.to_owned();
+        self.speak(text.to_owned());
     }
 
     fn log(&mut self, kind: LineKind, text: &str) {
@@ -236,7 +247,7 @@ impl Console {
         Rc::make_mut(&mut self.lines).drain(..surplus);
     }
 
-    fn push(&mut self, OutputBlock { kind, text, view }: OutputBlock) {
+    fn push(&mut self, OutputBlock { kind, text, view, .. }: OutputBlock) {
         let prompt = if kind.is_command() { self.prompt() } else { String::new() };
         let line =
             ConsoleLine { serial: self.next_serial, kind, prompt: prompt.into(), text: text.into(), view };
@@ -284,11 +295,6 @@ impl Console {
             .take_while(|line| !line.kind.is_command());
         since.filter(|line| line.kind == LineKind::Error).map(|line| line.text.as_str()).collect()
     }
-}
-
-/// The first line of the last block that is not empty.
-pub(crate) fn summary(blocks: &[OutputBlock]) -> Option<&str> {
-    blocks.iter().rev().find_map(|block| block.text.lines().find(|line| !line.is_empty()))
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -377,8 +383,10 @@ pub struct OutputBlock {
     pub kind: LineKind,
     /// Text, possibly of several lines.
     pub text: String,
-    /// Shown in place of the text, which then goes only to screen readers.
+    /// Shown in place of the text.
     pub view: Option<Html>,
+    /// Announced in place of the text.
+    pub spoken: Option<String>,
 }
 
 /// The console's interface to a shell. The implementation is fetched on first use.
@@ -430,7 +438,7 @@ pub(crate) fn output_block(item: &Item) -> OutputBlock {
 impl OutputBlock {
     /// A block of text.
     pub fn text(kind: LineKind, text: String) -> OutputBlock {
-        OutputBlock { kind, text, view: None }
+        OutputBlock { kind, text, view: None, spoken: None }
     }
 }
 
@@ -487,7 +495,7 @@ mod tests {
         console.queue("two".to_owned().into());
         assert!(!console.claim_fetch() && console.next_line().is_none(), "it is busy");
         console.on_shell_ready(shell, output(&text.to_uppercase()));
-        assert_eq!(console.spoken(), "ONE");
+        assert_eq!(console.spoken().1, "ONE.");
         let (shell, Request { text, .. }) = console.next_line().expect("another line waits");
         console.on_shell_ready(shell, output(&text.to_uppercase()));
         assert!(console.next_line().is_none());
@@ -515,7 +523,7 @@ mod tests {
         assert!(console.claim_fetch());
         console.queue("one".to_owned().into());
         console.on_load_failed();
-        assert_eq!(console.spoken(), LOAD_FAILED);
+        assert_eq!(console.spoken().1, LOAD_FAILED);
         assert!(console.claim_fetch());
         console.on_shell_ready(Box::new(Echo), Vec::new());
         assert!(console.next_line().is_none(), "what was said not to run does not run");

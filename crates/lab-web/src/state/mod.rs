@@ -3,6 +3,7 @@
 pub(crate) mod actions;
 pub(crate) mod autosave;
 pub mod console;
+pub(crate) mod console_speech;
 pub(crate) mod controls;
 pub(crate) mod course;
 pub(crate) mod downloads;

@@ -13,6 +13,7 @@ use super::seek::Step;
 use super::shortcuts::Shortcut;
 use super::store::Store;
 use super::ui::{Dialog, Part, PauseOn, UiState};
+use crate::platform::dom;
 use crate::platform::pump::{Pump, next_speed};
 use crate::widget::button::Reason;
 use crate::widget::status::Mark;
@@ -159,6 +160,11 @@ impl Page {
                 ui.is_dock_open &= !ui.is_presenting;
             }),
             Shortcut::Help => self.ui.write(|ui| ui.dialog = Some(Dialog::Help)),
+            Shortcut::LatestOutput => {
+                self.ui.write(|ui| ui.open("console"));
+                // Deferred, so that the console is shown by then.
+                yew::platform::spawn_local(async { dom::focus_id(super::console::LATEST_ID) });
+            }
             // An accidental key press must not discard a wizard's entries.
             Shortcut::Palette => self.ui.write(|ui| {
                 if !matches!(ui.dialog, Some(Dialog::Wizard(_))) {

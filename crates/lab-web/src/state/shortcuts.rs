@@ -21,12 +21,14 @@ pub enum Shortcut {
     /// The list of keys.
     Help,
     Palette,
+    /// Moves the focus to the answer to the last command.
+    LatestOutput,
 }
 
 impl Shortcut {
     pub(crate) fn is_offered_in(self, lab: &Lab) -> bool {
         match lab.is_on_call() {
-            true => self == Self::Help,
+            true => matches!(self, Self::Help | Self::LatestOutput),
             false => !lab.is_blind() || self.is_blind(lab.lesson.is_some()),
         }
     }
@@ -34,7 +36,7 @@ impl Shortcut {
     /// True if a blind session has it. Going back would show or mend a fault, except in a lesson, whose start stays.
     fn is_blind(self, is_in_lesson: bool) -> bool {
         match self {
-            Self::RunPause | Self::Slower | Self::Faster | Self::Help => true,
+            Self::RunPause | Self::Slower | Self::Faster | Self::Help | Self::LatestOutput => true,
             Self::Undo | Self::Redo => is_in_lesson,
             Self::Step | Self::StepBack | Self::NextEvent | Self::Present | Self::Palette => false,
         }
@@ -53,8 +55,14 @@ pub const ALL: &[(&str, Shortcut, &str)] = &[
     ("Ctrl+z", Shortcut::Undo, "Undo the last command"),
     ("Ctrl+y", Shortcut::Redo, "Redo"),
     ("Ctrl+k", Shortcut::Palette, "Find any command or object"),
+    ("f2", Shortcut::LatestOutput, "Read the console’s latest output"),
     ("?", Shortcut::Help, "This list"),
 ];
+
+/// Whether this key alone is a shortcut. Its capital letter is not.
+pub(crate) fn has_key(key: &str) -> bool {
+    ALL.iter().any(|it| it.0 == key)
+}
 
 /// A key press, without the browser.
 #[derive(Clone, Debug, PartialEq, Eq, Default)]
@@ -88,6 +96,9 @@ impl Press {
             (false, true) => return None,
         };
         let action = ALL.iter().find(|(key, _, _)| *key == name).map(|(_, action, _)| *action)?;
+        if action == Shortcut::LatestOutput {
+            return Some(action);
+        }
         let is_taken = (self.in_field && action != Shortcut::Palette) || (self.on_button && self.key == " ");
         ((!self.alt || is_written_with_alt) && !is_taken && (!is_single || letters)).then_some(action)
     }
@@ -99,7 +110,7 @@ pub(crate) fn key_label(key: &str) -> String {
         "Space".into()
     } else {
         // Show the letter in upper case, as on the keyboard.
-        let (before, letter) = key.split_at(key.len() - 1);
+        let (before, letter) = key.split_at(key.find('+').map_or(0, |at| at + 1));
         format!("{before}{}", letter.to_ascii_uppercase())
     }
 }
@@ -159,7 +170,7 @@ mod tests {
     fn shortcut_list_uses_the_labels_on_the_keyboard() {
         assert_eq!(
             ALL.iter().map(|(k, _, _)| key_label(k)).collect::<Vec<_>>(),
-            ["Space", ".", ",", "[", "]", "N", "P", "Ctrl+Z", "Ctrl+Y", "Ctrl+K", "?"]
+            ["Space", ".", ",", "[", "]", "N", "P", "Ctrl+Z", "Ctrl+Y", "Ctrl+K", "F2", "?"]
         );
     }
 }

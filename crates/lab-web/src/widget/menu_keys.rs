@@ -4,6 +4,8 @@ use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
 
+use super::list_keys;
+
 pub(crate) fn on_key(event: &KeyboardEvent, menu: &NodeRef) {
     match event.key().as_str() {
         "ArrowDown" => focus_item(menu, |at, count| at.map_or(0, |at| (at + 1) % count)),
@@ -12,7 +14,10 @@ pub(crate) fn on_key(event: &KeyboardEvent, menu: &NodeRef) {
         "End" => focus_item(menu, |_, count| count - 1),
         "ArrowRight" => press_fold(event, "[aria-expanded=false]"),
         "ArrowLeft" => press_fold(event, "[aria-expanded=true]"),
-        _ => return,
+        _ => {
+            list_keys::move_focus(event, "[role=menu]", "[role=menuitem]", |_| false);
+            return;
+        }
     }
     event.prevent_default();
     event.stop_propagation();

@@ -6,6 +6,7 @@ use lab_figures::sheet::{Action, Hotspot, Sheet};
 use web_sys::Element;
 use yew::prelude::*;
 
+use super::description::description;
 use super::measure;
 use crate::platform::dom;
 
@@ -73,11 +74,12 @@ pub(crate) fn SheetView(SheetProps { draw, onaction }: &SheetProps) -> Html {
     };
     let onlostpointercapture = Callback::from(move |_| _ = is_dragging.replace(false));
     html! {
-        <div class="diagram figure-sheet" ref={frame} {onpointerdown} {onpointermove} {onpointerleave} {onlostpointercapture}>
-            <div>{ for sheet.iter().map(|sheet| Html::from_html_unchecked(sheet.svg().into())) }</div>
+        <section class="diagram figure-sheet" aria-label="Figure" ref={frame} {onpointerdown} {onpointermove} {onpointerleave} {onlostpointercapture}>
+            <div aria-hidden="true">{ for sheet.iter().map(|sheet| Html::from_html_unchecked(sheet.svg().into())) }</div>
             { for sheet.iter().map(|sheet| render_hotspots(sheet, onaction)) }
             <p class="chart-readout" aria-hidden="true" hidden={readout.is_none()}>{ (*readout).clone() }</p>
-        </div>
+            { for sheet.iter().map(|sheet| description("The figure in words", &sheet.description)) }
+        </section>
     }
 }
 

@@ -44,7 +44,10 @@ pub(crate) fn add_network(world: &World, stock: Stock, host: Option<HostId>) -> 
         lab.made = Some(Part::Network(id));
         match host {
             Some(host) => cable(lab.world(), host, id).perform(lab),
-            None => Ok(format!("{} has no cables yet. Drag it onto a host.", lab.world().networks[id].name)),
+            None => Ok(format!(
+                "{} has no cables yet. Drag it onto a host, or connect it in its menu.",
+                lab.world().networks[id].name
+            )),
         }
     })
 }

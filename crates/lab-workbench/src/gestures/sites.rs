@@ -33,7 +33,7 @@ pub(crate) fn add(world: &World) -> Gesture {
         lab.made = Some(Part::Site(id));
         if id != SiteId(0) {
             return Ok(format!(
-                "A link connects {name} to the first site. Drag hosts and arrays onto {name}."
+                "A link connects {name} to the first site. Move hosts and arrays to {name}, by dragging or in their menus."
             ));
         }
         let hosts = lab.world().hosts.ids().map(Member::Host);

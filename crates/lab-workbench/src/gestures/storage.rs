@@ -33,7 +33,7 @@ pub(crate) fn add_lun(world: &World, stock: Stock, array: Option<ArrayId>) -> Ge
             "a small disk for the witness"
         };
         Ok(format!(
-            "The array presents {name} as {what}. The LUN is masked, so drag it onto each host that should see it."
+            "The array presents {name} as {what}. The LUN is masked, so allow each host to see it, by dragging or in its menu."
         ))
     })
 }
@@ -194,7 +194,7 @@ pub(crate) fn zone(world: &World, host: HostId, array: ArrayId) -> Gesture {
         zones.retain(|(_, ports)| !ports.is_empty());
         if zones.is_empty() {
             let fact = format!("{who} has no host bus adapter on the fabric of {name}.");
-            return Err(Problem::new(fact, format!("Drag that fabric onto {who} first.")));
+            return Err(Problem::new(fact, format!("Connect {who} to that fabric first.")));
         }
         for (fabric, ports) in zones {
             let taken = lab.world().networks[fabric].fabric.iter().flatten().map(|zone| &zone.name);

@@ -42,7 +42,9 @@ pub(crate) fn add_on(world: &World, lun: LunId, host: Option<HostId>) -> Gesture
         }
         make_role(world, vm).perform(lab)?;
         start(lab.world(), vm).perform(lab)?;
-        Ok(format!("{name} is running, and is highly available. Drag it onto another node to migrate it."))
+        Ok(format!(
+            "{name} is running, and is highly available. Move it to another node, by dragging or in its menu."
+        ))
     })
 }
 

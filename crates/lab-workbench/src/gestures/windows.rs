@@ -53,7 +53,7 @@ pub(crate) fn add_external_switch(world: &World, host: HostId, nic: Option<NicId
         let nic = nic.or(defaults::adapter_for_switch(world, host)).ok_or_else(|| {
             Problem::new(
                 format!("{name} has no free network adapter."),
-                format!("Drag a network onto {name} first."),
+                format!("Connect {name} to a network first."),
             )
         })?;
         // The World accepts this for the sake of stored hand-ins, but Windows does not.

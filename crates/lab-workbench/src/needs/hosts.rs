@@ -67,7 +67,7 @@ pub(super) fn networks(site: &Site<'_>) -> Vec<Finding> {
         finding.fix = next_cable(site);
     }
     if site.hosts.iter().all(|host| world.nics.ids_of(*host).next().is_none()) {
-        return vec![Finding::missing("Add two networks, and drag each onto every host.", next_cable(site))];
+        return vec![Finding::missing("Add two networks, and connect every host to both.", next_cable(site))];
     }
     findings
 }

@@ -98,7 +98,10 @@ fn open_ticket(run: &Invocation<'_>) -> Result<SharedTicket, ErrorRecord> {
 pub(super) const GET_TICKET: Cmdlet = Cmdlet {
     name: "Get-LabTicket",
     synopsis: "Shows the ticket of the open incident.",
-    examples: &[Example { script: "Get-LabTicket", output: "Incident 7, opened Thu 02:34: Monitoring: HV2 is down" }],
+    examples: &[Example {
+        script: "Get-LabTicket",
+        output: "Incident 7, opened Thu 02:34: Monitoring: HV2 is down",
+    }],
     run: Run::Now(|run| {
         let text = open_ticket(run)?.borrow().text.clone();
         run.emit(text);
@@ -110,7 +113,10 @@ pub(super) const GET_TICKET: Cmdlet = Cmdlet {
 pub(super) const GET_HINT: Cmdlet = Cmdlet {
     name: "Get-LabHint",
     synopsis: "Reveals the next of the three hints for the open incident. Its results record this.",
-    examples: &[Example { script: "Get-LabHint", output: "Hint 1: First find out whether the host is alive." }],
+    examples: &[Example {
+        script: "Get-LabHint",
+        output: "Hint 1: First find out whether the host is alive.",
+    }],
     run: Run::Now(|run| {
         let ticket = open_ticket(run)?;
         ticket.borrow_mut().show_hint();

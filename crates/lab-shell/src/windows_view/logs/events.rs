@@ -3,7 +3,8 @@
 use std::collections::VecDeque;
 
 use lab_cluster::{
-    CORE_GROUP, ClusterEvent, Decision, GroupState, InterfaceState, NetworkState, StopReason, VmFailure, Wait, Witness,
+    CORE_GROUP, ClusterEvent, Decision, GroupState, InterfaceState, NetworkState, StopReason, VmFailure,
+    Wait, Witness,
 };
 use lab_kernel::{Record, SimDuration, SimTime};
 use lab_session::Session;

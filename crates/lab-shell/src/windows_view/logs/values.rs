@@ -178,7 +178,9 @@ impl Facts<'_> {
     fn failed_operation(&self) -> Option<String> {
         let resource = self.resource()?.0;
         Some(match self.entry.event {
-            Event::VmStartFailed { .. } | Event::Cluster { note: ClusterEvent::Role(..), .. } => format!("'{resource}' failed to start."),
+            Event::VmStartFailed { .. } | Event::Cluster { note: ClusterEvent::Role(..), .. } => {
+                format!("'{resource}' failed to start.")
+            }
             Event::Cluster { note: ClusterEvent::MoveFailed { to, .. }, .. } => format!(
                 "Virtual machine migration operation for '{}' failed at migration destination '{}'.",
                 self.group()?,
@@ -199,7 +201,9 @@ impl Facts<'_> {
             Event::Cluster { note: ClusterEvent::MoveFailed { group, to, failure }, .. } => {
                 (world.vms_of(group).next(), world.host_of(to), failure)
             }
-            Event::Cluster { note: ClusterEvent::Role(_, Decision::Waits(Wait::Memory, _)), .. } => (None, None, VmFailure::NoMemory),
+            Event::Cluster { note: ClusterEvent::Role(_, Decision::Waits(Wait::Memory, _)), .. } => {
+                (None, None, VmFailure::NoMemory)
+            }
             _ => return None,
         };
         Some(resources::reason_of_vm(world, vm, host, failure))

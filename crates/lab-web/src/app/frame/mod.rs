@@ -16,8 +16,10 @@ use yew::prelude::*;
 
 use self::edge::Edge;
 use crate::state::panels::Tab;
+use crate::state::shortcuts;
 use crate::state::ui::{Part, SIZES};
 use crate::widget::icon::{Icon, icon};
+use crate::widget::list_keys;
 
 /// The content of each part of the page.
 #[derive(Clone, PartialEq)]
@@ -61,6 +63,10 @@ const PHONE: [(Part, &str, Icon); 4] = [
     (Part::Dock, "Console", Icon::Console),
 ];
 
+fn move_among_actions(event: KeyboardEvent) {
+    list_keys::move_focus(&event, ".part-side", "button, summary", shortcuts::has_key);
+}
+
 impl Frame {
     pub(super) fn html(&self) -> Html {
         let has = |part: Part| !self.folded.contains(&part);
@@ -98,8 +104,8 @@ impl Frame {
                     { self.lesson.clone().unwrap_or_default() }
                     { edges }
                     <nav class={class(Part::Tree)} aria-label="Cluster manager">{ self.tree.clone() }</nav>
-                    <section class={class(Part::Centre)} id="centre" tabindex="-1" aria-label="Picture">{ self.centre.clone() }</section>
-                    <section class={class(Part::Side)} aria-label="Selected object">{ self.side.clone() }</section>
+                    <section class={class(Part::Centre)} id="centre" tabindex="-1" aria-label="View">{ self.centre.clone() }</section>
+                    <section class={class(Part::Side)} aria-label="Selected object" onkeydown={move_among_actions}>{ self.side.clone() }</section>
                     { self.player.clone().map(|it| html! { <section class="player" aria-label="Player">{ it }</section> }).unwrap_or_default() }
                     <section class={class(Part::Dock)} aria-label="Dock">{ self.dock.clone() }</section>
                 </main>

@@ -12,6 +12,7 @@ use super::offers::Offers;
 use super::view::{ConsoleViewProps, is_selecting};
 use crate::platform::dom;
 use crate::state::console::Question;
+use crate::widget::announcement::announcement;
 
 pub(super) const INPUT_ID: &str = "console-input";
 const OFFERS_ID: &str = "console-offers";
@@ -162,10 +163,11 @@ pub(super) fn Entry(props: &ConsoleViewProps) -> Html {
     });
     let numbers = use_node_ref();
     let remark = draft.is_incomplete.then_some(INCOMPLETE);
-    let spoken = draft.offers.spoken().unwrap_or_else(|| remark.unwrap_or(&props.spoken).to_owned());
+    let spoken = draft.offers.spoken().unwrap_or_else(|| remark.unwrap_or_default().to_owned());
     html! {
         <>
-            <p class="unseen" role="status" aria-live="polite">{ spoken }</p>
+            { announcement(props.spoken.0, &props.spoken.1) }
+            <p class="unseen" role="status">{ spoken }</p>
             <div class={classes!("console-entry", (draft.text.contains('\n') && props.question.is_none()).then_some("is-script"))}>
                 if let Some(question) = &props.question {
                     { render_answer_input(question) }

@@ -6,7 +6,7 @@ use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
 
-use crate::state::console::{ConsoleLine, LineKind};
+use crate::state::console::{ConsoleLine, LATEST_ID, LineKind};
 use crate::widget::command::command_text;
 
 #[derive(Properties, PartialEq)]
@@ -27,9 +27,11 @@ pub(super) fn Log(&LogProps { ref lines, is_closed, is_asking }: &LogProps) -> H
             log => _ = log.and_then(|log| scroll_to_answer(&log, &lines)),
         }
     });
+    let command = lines.iter().rposition(|line| line.kind.is_command()).unwrap_or_default();
+    let latest = (command + 1..lines.len()).find(|at| !lines[*at].text.is_empty()).unwrap_or(command);
     html! {
         <div class={classes!("console-log", is_closed.then_some("is-closed"))} ref={log} tabindex={(!is_closed).then_some("0")} role="log" aria-live="off" aria-label="Console output">
-            { for lines.iter().map(line) }
+            { for lines.iter().enumerate().map(|(at, it)| line(it, at == latest)) }
         </div>
     }
 }
@@ -47,9 +49,12 @@ fn scroll_to_answer(log: &Element, lines: &[ConsoleLine]) -> Option<()> {
     Some(())
 }
 
-fn line(line: &ConsoleLine) -> Html {
+fn line(line: &ConsoleLine, is_latest: bool) -> Html {
+    let (id, tabindex) = (is_latest.then_some(LATEST_ID), is_latest.then_some("-1"));
     let class = match line.kind {
-        LineKind::Card => return html! { <div key={line.serial} class="made">{ line.view.clone() }</div> },
+        LineKind::Card => {
+            return html! { <div key={line.serial} {id} {tabindex} class="made">{ line.view.clone() }</div> };
+        }
         LineKind::Input => "line-input",
         LineKind::Mirror => "line-input line-mirror",
         // A table scrolls sideways, to keep its columns. A single line wraps, as in a real console.
@@ -60,7 +65,7 @@ fn line(line: &ConsoleLine) -> Html {
         LineKind::Note => "line-note",
     };
     html! {
-        <pre key={line.serial} class={classes!("line", class)}>
+        <pre key={line.serial} {id} {tabindex} class={classes!("line", class)}>
             if let Some(view) = &line.view {
                 { view.clone() }
             } else if line.kind.is_command() {

@@ -21,6 +21,7 @@ mod output;
 mod record;
 pub(crate) mod runner;
 pub(crate) mod shell;
+mod tables;
 pub mod view;
 
 use web_sys::HtmlSelectElement;
@@ -55,7 +56,7 @@ pub(crate) fn ConsolePanel(props: &ConsoleProps) -> Html {
     let runner = use_runner(&props.load_shell);
     let Runner { lab, ui, .. } = runner.clone();
     let (lines, prompt, spoken) =
-        use_lab((), |lab, ()| (lab.console.lines(), lab.console.prompt(), lab.console.spoken().to_owned()));
+        use_lab((), |lab, ()| (lab.console.lines(), lab.console.prompt(), lab.console.spoken().clone()));
     let (question, proposal) =
         use_lab((), |lab, ()| (lab.console.question.clone(), lab.console.proposal.clone()));
     let is_closed = use_store((), |ui: &UiState, ()| ui.is_console_closed());

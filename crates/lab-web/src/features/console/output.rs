@@ -10,7 +10,7 @@ use super::colours::{ESCAPE, coloured};
 use super::editor::marks::{Kind, Mark, Place};
 use super::editor::{self, is_script};
 use super::view::is_selecting;
-use super::{file, grid};
+use super::{file, grid, tables};
 use crate::state::console::{LineKind, OutputBlock, Request, output_block};
 
 /// The name under which the editor shows a script that was pasted into the prompt.
@@ -49,7 +49,8 @@ impl Places {
         }
         let block = output_block(item);
         if !block.text.contains(ESCAPE) {
-            return block;
+            let Item::Objects { lines, tables, .. } = item else { return block };
+            return tables::block(lines, tables).unwrap_or(block);
         }
         let (text, view) = coloured(&block.text);
         OutputBlock { text, view: Some(view), ..block }
@@ -82,9 +83,8 @@ impl Places {
         };
         let view = html! { <div class="gaps"><strong>{ heading }</strong><ul>{ for gaps.iter().map(entry) }</ul></div> };
         (self.items > 1).then(|| OutputBlock {
-            kind: LineKind::Card,
-            text: summary.join("\n"),
             view: Some(view),
+            ..OutputBlock::text(LineKind::Card, summary.join("\n"))
         })
     }
 
@@ -144,5 +144,5 @@ pub(super) fn offer(offer: Offer) -> OutputBlock {
             (format!("The table {title} is shown."), html! { <grid::Grid {title} {table} /> })
         }
     };
-    OutputBlock { kind: LineKind::Card, text, view: Some(view) }
+    OutputBlock { view: Some(view), ..OutputBlock::text(LineKind::Card, text) }
 }

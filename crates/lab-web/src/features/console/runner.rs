@@ -13,7 +13,8 @@ use yew::{Callback, TargetCast};
 
 use super::view::is_selecting;
 use crate::platform::job::{self, Job, Progress, Slice};
-use crate::state::console::{ConsoleShell, LineKind, Question, Request, summary};
+use crate::state::console::{ConsoleShell, LineKind, Question, Request};
+use crate::state::console_speech::Speech;
 use crate::state::lab::Lab;
 use crate::state::page::Page;
 use crate::state::seek::PausedLab;
@@ -26,7 +27,8 @@ pub(crate) type Load<T> = Callback<(), Pin<Box<dyn Future<Output = Option<T>>>>>
 const CANCELLED: &str =
     "The command was cancelled and changed nothing. The commands queued after it did not run.";
 /// On call there is no way back, because the replies of other teams have been read.
-const STOPPED: &str = "The command was stopped, and what it has done stays. The commands queued after it did not run.";
+const STOPPED: &str =
+    "The command was stopped, and what it has done stays. The commands queued after it did not run.";
 const OUTDATED: &str = "The lab was changed while the command ran.";
 
 /// What the prompt and the editor need to run something.
@@ -85,7 +87,7 @@ impl Runner {
                     let session = self.lab.read(|lab| lab.session.clone());
                     let (runner, paused) = (self.clone(), PausedLab::new(&self.lab));
                     let _ctrl_c = on_ctrl_c(runner.lab.clone());
-                    let line = Line { runner, paused, shell, session, spoken: "Done.".into(), _ctrl_c };
+                    let line = Line { runner, paused, shell, session, speech: Speech::default(), _ctrl_c };
                     return job::start(Box::new(line));
                 }
             }
@@ -100,7 +102,7 @@ struct Line {
     shell: Box<dyn ConsoleShell>,
     session: Session,
     /// Announced to screen readers at the end.
-    spoken: String,
+    speech: Speech,
     _ctrl_c: EventListener,
 }
 
@@ -112,9 +114,7 @@ impl Job for Line {
         let slice = *slice;
         let (blocks, share) =
             self.shell.advance(&mut self.session, &(Rc::new(move || slice.is_over()) as IsOver));
-        if let Some(summary) = summary(&blocks) {
-            self.spoken = summary.to_owned();
-        }
+        self.speech.add(&blocks);
         if !blocks.is_empty() {
             self.runner.lab.write(|lab| lab.console.print(blocks));
         }
@@ -128,10 +128,10 @@ impl Job for Line {
         if let Some((prompt, is_secret)) = self.shell.question() {
             return self.ask(prompt, is_secret);
         }
-        let Line { runner, paused, mut shell, session, spoken, .. } = *self;
+        let Line { runner, paused, mut shell, session, speech, .. } = *self;
         runner.lab.write(|lab| {
             lab.session = session;
-            lab.console.spoken = spoken;
+            lab.console.speak(speech.text());
             let notes = shell.keep(lab);
             lab.console.on_shell_ready(shell, notes);
             paused.resume(lab);

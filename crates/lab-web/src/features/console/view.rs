@@ -28,9 +28,9 @@ pub struct ConsoleViewProps {
     /// Whether a text needs a further line.
     #[prop_or(Callback::from(|_| false))]
     pub is_incomplete: Callback<String, bool>,
-    /// A summary of the last output, for the ARIA live region.
+    /// What a screen reader says about the last output, with its serial.
     #[prop_or_default]
-    pub spoken: AttrValue,
+    pub spoken: (u64, String),
     /// A text to put into the input.
     #[prop_or_default]
     pub proposal: Option<String>,

@@ -13,6 +13,7 @@ use super::track::PlayerBar;
 use crate::platform::job::{Slice, Slices};
 use crate::platform::pump::Pump;
 use crate::state::store::{Store, use_watch};
+use crate::widget::announcement::Announcer;
 use crate::widget::button::Button;
 use crate::widget::dropdown::Dropdown;
 use crate::widget::knobs::knobs;
@@ -81,12 +82,19 @@ pub(super) fn FigureView(ViewProps { player: store, header, onleave }: &ViewProp
                 </div>
                 <section class="card figure-player" aria-label="Player">
                     { for player.comparison().map(comparison) }
-                    <p class="figure-sentence" aria-live="polite">{ lab_text::unbroken(player.sentence().unwrap_or("Simulating…")) }</p>
+                    <p class="figure-sentence">{ lab_text::unbroken(player.sentence().unwrap_or("Simulating…")) }</p>
+                    { for announcer(player) }
                     <PlayerBar player={store.clone()} place={player.place()} track={player.track().cloned()} is_playing={player.is_playing()} />
                 </section>
             </div>
         }
     })
+}
+
+/// Another setting may lead to the same sentence, which is then spoken again.
+fn announcer(player: &Player) -> Option<Html> {
+    let text = player.sentence()?.to_owned();
+    Some(html! { <Announcer topic={player.address() + &text} {text} /> })
 }
 
 fn comparison(both: [(String, &str); 2]) -> Html {

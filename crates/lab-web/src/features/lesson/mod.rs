@@ -4,6 +4,7 @@ mod at_work;
 mod exam;
 mod hand_in;
 mod lesson_state;
+mod news;
 mod owner;
 mod pane;
 mod preview;

@@ -8,6 +8,7 @@ use yew::prelude::*;
 
 use super::at_work::OnRealCluster;
 use super::lesson_state::{LessonState, Request, has_settled};
+use super::news::use_news;
 use super::progress;
 use super::score;
 use super::source::CardSource;
@@ -21,6 +22,9 @@ use crate::state::ui::{Dialog, UiState};
 use crate::widget::button::{Button, Weight};
 use crate::widget::command::command_text;
 use crate::widget::status::{Mark, dot};
+
+const WITHOUT_DRAGGING: &str =
+    "Instead of dragging, you can select either part and choose the action that names the other.";
 
 #[derive(Properties)]
 pub(super) struct PaneProps {
@@ -56,6 +60,7 @@ pub(super) fn Pane(PaneProps { source }: &PaneProps) -> Html {
     let place = (*card).as_ref().map_or(((0, 1), Phase::Asking), |card| (card.step, card.phase));
     use_phase(&page, source, place);
     use_scroll_to_reply(&page, (*card).as_ref().ok());
+    let news = use_news((*card).as_ref().ok(), source.is_exam());
     if let Some(sheet) = (*card).as_ref().ok().and_then(|card| source.clone().exam_sheet(&page, card)) {
         return sheet;
     }
@@ -73,6 +78,7 @@ pub(super) fn Pane(PaneProps { source }: &PaneProps) -> Html {
             <div class="lesson-card" key={format!("{step} {phase:?}")}>
                 { match &*card { Ok(card) => draw.card(card), Err(error) => draw.error_html(error) } }
             </div>
+            { news }
             { notice }
             <footer>
                 <a class="button plain" href={source.list_of_set().unwrap_or_else(|| "#learn".into())}>{ "All lessons" }</a>
@@ -278,6 +284,7 @@ impl Draw<'_> {
                 </div>
                 { render_goals(&card.goals) }
                 { self.help_html(card) }
+                { render_note(self.source.panels().contains(&"build").then(|| WITHOUT_DRAGGING.into())) }
                 <div id="lesson-help" class="lesson-tools">
                     { for card.next_rung.map(|label| (label, Request::Hint)).or(card.solution.as_ref().map(|_| ("Do it for me", Request::Solve))).map(|(label, what)| self.action(label, Weight::Normal, what)) }
                     { self.action("Start this step again", Weight::Plain, Request::RestartStep) }

@@ -36,8 +36,10 @@ pub(super) fn route() -> Route {
 /// The cluster of the open lab, or else that of the last drill.
 pub(super) fn cluster() -> Option<Rc<Session>> {
     let of_lab = |lab: &Lab| {
-        (lab.lesson.is_none() && REPLAYED.get() != Some(lab.command_mark().0) && lab.session.world().cluster().is_some())
-            .then(|| Rc::new(lab.session.clone()))
+        (lab.lesson.is_none()
+            && REPLAYED.get() != Some(lab.command_mark().0)
+            && lab.session.world().cluster().is_some())
+        .then(|| Rc::new(lab.session.clone()))
     };
     current_page()?.lab.read(of_lab).or_else(|| CLUSTER.with_borrow(Clone::clone))
 }

@@ -61,7 +61,7 @@ pub(super) fn Pane(NightProps { state }: &NightProps) -> Html {
             <div class="ticket">
                 <h3>{ "Ask another team" }</h3>
                 <AskTeam run={Callback::from(state.tools.run)} />
-                <div id="ticket-replies" role="log" aria-label="Replies">{ for ticket.requests.iter().map(reply) }</div>
+                <div id="ticket-replies" role="log" aria-live="off" aria-label="Replies">{ for ticket.requests.iter().map(reply) }</div>
             </div>
             <DiagnosisForm state={state.clone()} />
         </section>

@@ -1,6 +1,5 @@
 //! The row under the picture: the story's headline, its phases, and what the user can do about it.
 
-mod announcer;
 mod bar;
 
 use std::rc::Rc;
@@ -14,7 +13,6 @@ use lab_world::{Command, World};
 use web_sys::Element;
 use yew::prelude::*;
 
-use self::announcer::Announcer;
 use crate::platform::job::Slice;
 use crate::platform::{browser, dom, pump};
 use crate::state::lab::{CommandMark, Lab, use_lab_unhurried};
@@ -22,6 +20,7 @@ use crate::state::seek;
 use crate::state::store::Store;
 use crate::state::ui::{Dialog, UiState};
 use crate::state::view_model::is_large;
+use crate::widget::announcement::Announcer;
 use crate::widget::button::{Button, Weight};
 use crate::widget::measure::use_layout;
 use crate::widget::status::{Mark, dot};
@@ -117,6 +116,10 @@ fn Row(props: &RowProps) -> Html {
     let layout = (text.clone(), segments.is_empty(), deadline.is_some(), props.repair.is_some(), is_expanded);
     let is_cut = use_is_cut(&row, &words, layout);
 
+    // A time that counts up or down is no news.
+    let topic = text.replace(|it: char| it.is_ascii_digit() || it == '.', "")
+        + &event.map_or(0, |it| it.0).to_string();
+
     let tools = Tools { lab, ui, row: row.clone() };
     let more = (is_cut || is_expanded).then(|| {
         let next = (!is_expanded).then(|| headline.clone());
@@ -140,7 +143,7 @@ fn Row(props: &RowProps) -> Html {
                 <div class="story-tools">{ more }{ repair }{ skip }{ why }</div>
                 { bar::bar(segments) }
             </div>
-            <Announcer {text} />
+            <Announcer {topic} {text} />
         </section>
     }
 }

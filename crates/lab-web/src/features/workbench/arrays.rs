@@ -24,7 +24,7 @@ impl Painter<'_> {
                         { self.heading(&array.tile, "array-name") }
                         if !array.ways.is_empty() { { self.hosts_to_drop_on() } }
                     </div>
-                    if array.ways.is_empty() { <p class="quiet small">{ "This array has no disks yet. Drop a LUN here." }</p> }
+                    if array.ways.is_empty() { <p class="quiet small">{ "This array has no disks yet. Add a LUN from the shelf." }</p> }
                     <div class="lun-ways">{ for array.ways.iter().map(|way| self.way(way)) }</div>
                 </div>
             </div>

@@ -26,6 +26,8 @@ pub(super) struct State {
     /// The gesture that Show me is acting out, with the lab that it is for.
     pub(super) demonstrated: Option<(Gesture, CommandMark)>,
     pub(super) report: Option<Report>,
+    /// How many there have been, so that the same one is spoken again.
+    pub(super) reports: u64,
     /// The details that only a builder needs are hidden.
     pub(super) is_plain: bool,
 }
@@ -107,20 +109,24 @@ impl Bench {
             let (mark, parts, pending) = (self.mark(), vec![gesture.at], Some(gesture.clone()));
             let report =
                 Report { mark, kind: ReportKind::Refused, sentence, lines: Vec::new(), parts, pending };
-            self.state.write(|state| state.report = Some(report));
+            self.show(report);
             return Ok(());
         }
         let lines = self.lab.write(|lab| carry_out(lab, &plan));
         let kind = if plan.is_worth_watching { ReportKind::Started } else { ReportKind::Done };
         let parts = vec![plan.made.unwrap_or(gesture.at)];
         let report = Report { mark: self.mark(), kind, sentence: plan.sentence, lines, parts, pending: None };
-        self.state.write(|state| state.report = Some(report));
+        self.show(report);
         Ok(())
     }
 
     pub(super) fn say(&self, kind: ReportKind, sentence: String, parts: Vec<Part>) {
         let report = Report { mark: self.mark(), kind, sentence, lines: Vec::new(), parts, pending: None };
-        self.state.write(|state| state.report = Some(report));
+        self.show(report);
+    }
+
+    fn show(&self, report: Report) {
+        self.state.write(|state| (state.report, state.reports) = (Some(report), state.reports + 1));
     }
 
     /// Opens the menu of a part, or closes it again. A part on the shelf that needs no place is added at once.

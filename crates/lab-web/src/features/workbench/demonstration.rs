@@ -14,7 +14,7 @@ use crate::state::store::use_store;
 use crate::state::ui::UiState;
 
 pub(super) const FINISHED: &str =
-    "The cluster is ready. Drag a VM onto another node, or run the failure tests.";
+    "The cluster is ready. Move a VM to another node, or run the failure tests.";
 /// A little longer than the transition of `.ghost.is-flying`.
 const FLIGHT: Duration = Duration::from_millis(900);
 

@@ -11,6 +11,7 @@ mod overlay;
 mod proofs;
 mod rack;
 mod shelf;
+mod spoken;
 mod status;
 mod tiles;
 
@@ -25,9 +26,12 @@ use self::proofs::Proofs;
 use self::tiles::Painter;
 use crate::platform::pump::throttle;
 use crate::state::lab::{CommandMark, Lab, use_lab_unhurried};
+use crate::state::shortcuts;
 use crate::state::store::{Store, use_watch};
 use crate::state::ui::UiState;
 use crate::state::view_model::is_large;
+use crate::widget::description::description;
+use crate::widget::list_keys;
 
 /// The lab as the workbench shows it.
 #[derive(PartialEq)]
@@ -79,6 +83,7 @@ pub(crate) fn Workbench(props: &WorkbenchProps) -> Html {
     });
     drag::use_drag(&bench);
     demonstration::use_wizard_hint(&bench);
+    let progress = spoken::use_progress(&view.needs, view.offers_help);
 
     let painter = Painter { bench: &bench, view: &view, state: &state };
     let selected = state.selected.filter(|part| lab.read(|lab| part.is_in(lab.session.world())));
@@ -96,7 +101,7 @@ pub(crate) fn Workbench(props: &WorkbenchProps) -> Html {
         state.carried.is_some().then_some("is-dragging")
     );
     html! {
-        <div id={overlay::BENCH} {class} {onclick}>
+        <div id={overlay::BENCH} {class} {onclick} onkeydown={move_among_parts}>
             <div class="bench-frame">
                 { painter.shelf() }
                 <div class="bench-main" id={drag::SCROLLERS[0]}>
@@ -107,11 +112,17 @@ pub(crate) fn Workbench(props: &WorkbenchProps) -> Html {
                     </div>
                 </div>
                 { painter.status(&props.story) }
+                { progress }
+                { description("The rack in words", &spoken::describe(&view.picture)) }
             </div>
             { overlay::html() }
             if let Some(part) = selected { <Menu key={part.key()} bench={bench.clone()} view={view.clone()} {part} /> }
         </div>
     }
+}
+
+fn move_among_parts(event: KeyboardEvent) {
+    list_keys::move_focus(&event, "#bench :is(section, .bench-menu)", "button, summary", shortcuts::has_key);
 }
 
 /// A click anywhere else closes the menu.

@@ -31,7 +31,7 @@ impl Painter<'_> {
                     if is_empty {
                         <div class="rack-empty">
                             <h2>{ "The rack is empty" }</h2>
-                            <p>{ "Drag a part here from the shelf. Start with two hosts." }</p>
+                            <p>{ "Choose a part on the shelf, or drag it here. Start with two hosts." }</p>
                             <button type="button" class="button" onclick={onadd}>{ "Add a host" }</button>
                         </div>
                     } else {

@@ -31,7 +31,7 @@ impl Painter<'_> {
         html! {
             <section class="bench-status" aria-label="Result">
                 <div>
-                    <p role="status" class={is_started.then_some("unseen")}>{ for mark.map(dot) }{ sentence }</p>
+                    <p role="status" class={is_started.then_some("unseen")}>{ for mark.map(dot) }<span key={self.state.reports}>{ sentence }</span></p>
                     if is_started { { story.clone() } }
                     if let Some(lines) = lines { <code title={lines.clone()}>{ "PS> " }{ command_text(&lines) }</code> }
                 </div>

@@ -23,6 +23,7 @@ use crate::state::store::{Store, use_store};
 use crate::state::ui::UiState;
 use crate::state::view_model::is_large;
 use crate::widget::button::Button;
+use crate::widget::description::description;
 use crate::widget::measure;
 
 /// Redraws a second while time runs fast or memory is copied: for a small lab, and for a large one.
@@ -117,16 +118,14 @@ pub(super) fn Stage(StageProps { plug }: &StageProps) -> Html {
         <div class={classes!("stage", past.is_some().then_some("is-past"))}>
             <p class="stage-moment" role="status">{ past.as_ref().map(past_time_caption) }</p>
             <div class="diagram" ref={frame}>{ picture }{ onbuild.map(empty_rack) }</div>
-            <p class={if view.is_large { "stage-summary" } else { "unseen" }}>{ &view.scene.summary }</p>
-            <p class="unseen">{ drawing.as_deref().map(unselectable_words) }</p>
+            if view.is_large { <p class="stage-summary" aria-hidden="true">{ &view.scene.summary }</p> }
+            { in_words(&view.scene, drawing.as_deref()) }
         </div>
     }
 }
 
-/// What the picture shows beside its list of objects, such as the paths of traffic.
-fn unselectable_words(drawing: &Drawing) -> String {
-    let items = drawing.items.iter().filter(|item| item.object.is_none() && !item.spoken.is_empty());
-    items.map(|item| item.spoken.trim_end_matches('.').to_owned() + ". ").collect()
+fn in_words(scene: &Scene, drawing: Option<&Drawing>) -> Html {
+    html! { { for drawing.map(|it| description("The picture in words", &lab_stage::description(scene, it))) } }
 }
 
 fn past_time_caption(past: &Spotlight) -> String {

@@ -25,7 +25,7 @@ pub(crate) fn Snapshot(SnapshotProps { scene }: &SnapshotProps) -> Html {
             <div class="diagram" ref={frame}>
                 if let Some(drawing) = (*drawing).clone() { <Picture {drawing} onselect={Callback::noop()} /> }
             </div>
-            <p class="unseen">{ &scene.summary }</p>
+            { super::in_words(scene, drawing.as_deref()) }
         </div>
     }
 }

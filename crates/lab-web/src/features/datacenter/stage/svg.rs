@@ -8,7 +8,9 @@ use yew::prelude::*;
 
 use crate::platform::dom;
 use crate::state::object::ObjectRef;
+use crate::state::shortcuts;
 use crate::state::store::use_whenever;
+use crate::widget::list_keys;
 
 const ID_PREFIX: &str = "diagram-";
 
@@ -148,21 +150,19 @@ fn select_item(item: Option<&Item>, select: &Callback<Option<ObjectRef>>) {
 
 fn on_key(event: &KeyboardEvent, drawing: &Drawing, select: &Callback<Option<ObjectRef>>) {
     let Some(item @ Item { id, object: Some(_), .. }) = item_at(drawing, event) else { return };
-    let (order, mut ids) = (&drawing.order, drawing.order.iter());
-    let at = ids.position(|other| other == id).unwrap_or(0);
-    // Up and down pass over the parts of a machine, so that a lab of many hosts is quick to cross.
+    let (order, key) = (&drawing.order, event.key());
+    let at = order.iter().position(|other| other == id).unwrap_or(0);
+    let names: Vec<String> = order.iter().filter_map(|id| Some(drawing.item(id)?.spoken.clone())).collect();
+    // Page Up and Page Down pass over the parts of a machine, so that a lab of many hosts is quick to cross.
     let is_part = |item: &Item| {
         item.is_part_of_wiring() || item.classes.iter().any(|it| matches!(*it, "d-chip" | "d-rest"))
     };
     let is_whole = |id: &&String| !drawing.item(id).is_some_and(is_part);
-    let goal = match event.key().as_str() {
-        "ArrowRight" => order.get(at + 1),
-        "ArrowLeft" => order[..at].last(),
-        "ArrowDown" => ids.find(is_whole),
-        "ArrowUp" => order[..at].iter().rfind(is_whole),
-        "Home" => order.first(),
-        "End" => order.last(),
-        "Enter" | " " => {
+    let goal = match (list_keys::goal(event, Some(at), &names, shortcuts::has_key), key.as_str()) {
+        (Some(goal), _) => order.get(goal),
+        (_, "PageDown") => order[at + 1..].iter().find(is_whole),
+        (_, "PageUp") => order[..at].iter().rfind(is_whole),
+        (_, "Enter" | " ") => {
             select_item(Some(item), select);
             None
         }
