@@ -166,7 +166,7 @@
 
   const REGIONS = "header:not(main *), main:not(:has(section[aria-label])), nav:not(header *), section[aria-label], section[aria-labelledby]";
   // The place in a region that takes the focus. A region without one takes it itself.
-  const ENTRIES = '#lesson-title, #console-input, [role=option][tabindex="0"], [role=grid], .f-hotspots [role=button]';
+  const ENTRIES = '#lesson-title, #console-input, [role=option][tabindex="0"], [role=grid]';
 
   /** @param {KeyboardEvent} event */
   function moveToRegion(event) {
@@ -201,7 +201,7 @@
     // The browser reports no change if a notice offers the original of the open link.
     if (link.matches(".toast a") && link.hash === location.hash) dispatchEvent(new Event("hashchange"));
   }, true);
-  addEventListener("keydown", moveToRegion);
+  addEventListener("keydown", moveToRegion, true);
   addEventListener("error", (event) => showCrash(event.error));
   addEventListener("unhandledrejection", (event) => showCrash(event.reason));
   addEventListener("DOMContentLoaded", start);

@@ -38,4 +38,5 @@ mod shipped;
 mod stage;
 mod story;
 mod teaching;
+mod without_sight;
 mod workbench;

@@ -3,8 +3,9 @@
 use std::path::PathBuf;
 
 use lab_incident::{Audit, Cause, Draw, Shift, Symptom};
+use lab_lessons::Saved;
 use lab_lessons::incident::{Night, PostMortem, day_and_time};
-use lab_lessons::{Saved, markup};
+use lab_lessons::markup::plain;
 use lab_session::Session;
 use lab_workshop::{Output, ShiftPack};
 use serde_json::json;
@@ -157,7 +158,6 @@ fn play(which: &Which, script: Option<&Input>, json: bool) -> Result<(), Error> 
 }
 
 fn post_mortem_text(night: &Night, post_mortem: &PostMortem) -> String {
-    let plain = |text: &str| markup::spans(text).into_iter().map(|(_, words)| words).collect::<String>();
     let mut text = format!("\nPOST-MORTEM: {}\n\n", post_mortem.headline);
     for verdict in &post_mortem.verdicts {
         let mark = if verdict.is_reached { "[x]" } else { "[ ]" };

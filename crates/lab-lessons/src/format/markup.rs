@@ -55,6 +55,11 @@ fn parse_list_item(line: &str) -> Option<(&str, Option<u8>)> {
     (number.is_some() || ["-", "*"].contains(&mark)).then_some((item, number))
 }
 
+/// The words of a text, without the markers of bold and code.
+pub fn plain(text: &str) -> String {
+    spans(text).into_iter().map(|(_, words)| words).collect()
+}
+
 /// Splits a paragraph into spans. An unmatched marker stays text.
 pub fn spans(mut text: &str) -> Vec<(Style, &str)> {
     let mut spans = Vec::new();

@@ -11,7 +11,7 @@ use lab_world::World;
 
 use super::{Incident, Request, day_and_time};
 use crate::format::lesson::{Lesson, LessonError, Text};
-use crate::format::markup::{self, Block};
+use crate::format::markup::{self, Block, plain};
 use crate::judge::allowance::Edition;
 use crate::judge::check::Checker;
 use crate::judge::console::{Console, require_clean};
@@ -222,7 +222,6 @@ impl Night {
     }
 
     fn plain_ticket(&self) -> String {
-        let plain = |text: &str| markup::spans(text).into_iter().map(|(_, words)| words).collect::<String>();
         let block = |block| match block {
             Block::Paragraph(text) | Block::Code(text) => plain(&text),
             Block::List(items, _) => {

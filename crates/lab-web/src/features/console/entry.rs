@@ -238,8 +238,8 @@ fn render_answer_input(question: &Question) -> Html {
 
 /// Keeps a key from the page's shortcuts, and returns whether a field may act on it.
 pub(super) fn claim_key(event: &KeyboardEvent) -> bool {
-    // Ctrl+K must reach the page, as it does from every other field.
-    if !(event.ctrl_key() || event.meta_key()) {
+    // Ctrl+K and F2 must reach the page, as they do from every other field.
+    if !(event.ctrl_key() || event.meta_key() || event.key() == "F2") {
         event.stop_propagation();
     }
     // Keys belong to the input method while it composes a word.

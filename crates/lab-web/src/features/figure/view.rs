@@ -67,8 +67,8 @@ pub(super) fn FigureView(ViewProps { player: store, header, onleave }: &ViewProp
     store.read(|player| {
         let example = |(name, changes): &(&'static str, &'static [_])| Button::text(*name, onexample.reform(|()| changes.to_vec())).html();
         let examples = player.figure().about().examples;
-        html! {
-            <div id="figure-keys" class="figure" tabindex="-1" {onkeydown} aria-busy={player.has_work().then_some("true")}
+        html! {<>
+            <div id="figure-keys" class="figure" role="group" aria-label={player.figure().about().title} tabindex="-1" {onkeydown} aria-busy={player.has_work().then_some("true")}
                 data-behind={player.is_behind().then_some("")}>
                 { header.clone() }
                 <div class="figure-body">
@@ -83,11 +83,12 @@ pub(super) fn FigureView(ViewProps { player: store, header, onleave }: &ViewProp
                 <section class="card figure-player" aria-label="Player">
                     { for player.comparison().map(comparison) }
                     <p class="figure-sentence">{ lab_text::unbroken(player.sentence().unwrap_or("Simulating…")) }</p>
-                    { for announcer(player) }
                     <PlayerBar player={store.clone()} place={player.place()} track={player.track().cloned()} is_playing={player.is_playing()} />
                 </section>
             </div>
-        }
+            // Outside the figure, because a screen reader is silent about whatever is busy.
+            { for announcer(player) }
+        </>}
     })
 }
 

@@ -1,42 +1,74 @@
-//! What a screen reader says when a lesson moves on.
+//! What a screen reader says when a lesson moves on. It is plain text, because a screen reader may leave out the buttons
+//! of the terms in a paragraph that changes.
 
-use lab_lessons::{Card, Phase};
+use lab_lessons::markup::plain;
+use lab_lessons::{Card, Phase, Question};
 use yew::prelude::*;
 
 use crate::widget::announcement::announcement;
 
-/// The live region that tells what has changed since the card before.
+/// The live region that tells what has changed since the card before. `revision` changes with each act in the pane.
 #[hook]
-pub(super) fn use_news(card: Option<&Card>, is_exam: bool) -> Html {
-    let (before, news) = (use_mut_ref(|| None::<Card>), use_mut_ref(|| (0, String::new())));
-    let news = &mut *news.borrow_mut();
-    if let Some((before, card)) = before.replace(card.cloned()).zip(card)
-        && let Some(text) = changes(&before, card, is_exam)
-    {
-        *news = (news.0 + 1, text);
+pub(super) fn use_news(card: Option<&Card>, revision: u32, is_exam: bool) -> Html {
+    let (before, news) = (use_mut_ref(|| (None::<Card>, revision)), use_mut_ref(|| (0, String::new())));
+    let ((before, revision_before), news) =
+        (before.replace((card.cloned(), revision)), &mut *news.borrow_mut());
+    let text = match before.as_ref().zip(card) {
+        Some((before, card)) if before.step == card.step => match (before.phase, card.phase) {
+            (Phase::Asking, Phase::Asking) if revision != revision_before => verdict(card),
+            (Phase::Asking, Phase::Doing) => {
+                card.goals.iter().map(|it| format!("Goal: {}. ", it.title)).collect()
+            }
+            // An exam keeps its verdicts until the end.
+            (Phase::Asking, Phase::Passed) if !is_exam => verdict(card),
+            (Phase::Doing, Phase::Doing) => reached_goals(before, card) + &new_help(before, card),
+            (Phase::Doing, Phase::Passed) => reached_goals(before, card) + ending(card),
+            (Phase::Passed, Phase::Summary) => "The lesson is done.".to_owned(),
+            _ => String::new(),
+        },
+        _ => String::new(),
+    };
+    if !text.is_empty() {
+        *news = (news.0 + 1, plain(text.trim_end()));
     }
     announcement(news.0, &news.1)
 }
 
-fn changes(before: &Card, card: &Card, is_exam: bool) -> Option<String> {
+fn choice(card: &Card) -> Option<(&Question, usize)> {
+    card.question.as_ref().zip(card.picked)
+}
+
+fn verdict(card: &Card) -> String {
+    let words = |(question, picked): (&Question, usize)| {
+        format!(
+            "{} {}",
+            if picked == question.right { "Right." } else { "Not quite." },
+            question.choices[picked].1
+        )
+    };
+    choice(card).map(words).unwrap_or_default()
+}
+
+fn reached_goals(before: &Card, card: &Card) -> String {
     let was_met = |at: usize| before.goals.get(at).is_some_and(|it| it.is_met);
     let reached = card.goals.iter().enumerate().filter(|(at, goal)| goal.is_met && !was_met(*at));
-    let reached: String = reached.map(|(_, goal)| format!("Done: {}. ", goal.title)).collect();
-    let is_right = card.question.as_ref().zip(card.picked).map(|(question, picked)| question.right == picked);
-    let text = match (before.phase, card.phase) {
-        _ if before.step != card.step => return None,
-        (Phase::Asking, Phase::Doing) => {
-            card.goals.iter().map(|it| format!("Goal: {}. ", it.title)).collect()
-        }
-        // An exam keeps its verdicts until the end.
-        (Phase::Asking, Phase::Passed) if !is_exam => "Right.".to_owned(),
-        (Phase::Doing, Phase::Doing) => reached,
-        (Phase::Doing, Phase::Passed) => match is_right {
-            Some(true) => reached + "Your prediction was right.",
-            Some(false) => reached + "Your prediction was not right.",
-            None => reached + "The step is passed.",
-        },
-        _ => return None,
-    };
-    (!text.is_empty()).then(|| text.trim_end().to_owned())
+    reached.map(|(_, goal)| format!("Done: {}. ", goal.title)).collect()
+}
+
+fn new_help(before: &Card, card: &Card) -> String {
+    let reply = card.reply.iter().filter(|_| card.reply != before.reply);
+    let solution = card.solution.iter().filter(|_| before.solution.is_none());
+    reply
+        .chain(card.hints.iter().skip(before.hints.len()))
+        .chain(solution)
+        .map(|it| format!("{it} "))
+        .collect()
+}
+
+fn ending(card: &Card) -> &'static str {
+    match choice(card) {
+        Some((question, picked)) if picked == question.right => "Your prediction was right.",
+        Some(_) => "Your prediction was not right.",
+        None => "The step is passed.",
+    }
 }

@@ -19,6 +19,7 @@ use crate::state::page::{Page, current_page};
 use crate::state::prose::Prose;
 use crate::state::store::use_store;
 use crate::state::ui::{Dialog, UiState};
+use crate::widget::announcement::greeting;
 use crate::widget::button::{Button, Weight};
 use crate::widget::command::command_text;
 use crate::widget::status::{Mark, dot};
@@ -54,13 +55,14 @@ pub(super) fn Pane(PaneProps { source }: &PaneProps) -> Html {
     let redraw_key = use_lab((), redraw_key);
     let (is_in_wizard, is_simple) =
         use_store((), |ui: &UiState, ()| (matches!(ui.dialog, Some(Dialog::Wizard(_))), ui.simple.is_some()));
+    let revision = redraw_key.0;
     let card = use_memo((redraw_key, is_in_wizard, source.is_preview()), |_| {
         page.lab.read(|lab| source.current_card(lab, is_in_wizard))
     });
     let place = (*card).as_ref().map_or(((0, 1), Phase::Asking), |card| (card.step, card.phase));
     use_phase(&page, source, place);
     use_scroll_to_reply(&page, (*card).as_ref().ok());
-    let news = use_news((*card).as_ref().ok(), source.is_exam());
+    let news = use_news((*card).as_ref().ok(), revision, source.is_exam());
     if let Some(sheet) = (*card).as_ref().ok().and_then(|card| source.clone().exam_sheet(&page, card)) {
         return sheet;
     }
@@ -73,12 +75,13 @@ pub(super) fn Pane(PaneProps { source }: &PaneProps) -> Html {
         <section id="lesson" class={classes!("lesson", source.is_preview().then_some("is-preview"))} aria-label="Lesson">
             <header>
                 <p class="quiet small"><span>{ numbered_title(source.number(), &source.title()) }</span>if steps > 1 { <span>{ format!("Step {} of {steps}", step + 1) }</span> }</p>
-                if steps > 1 { <progress max={steps.to_string()} value={done.to_string()} aria-label="Steps done"></progress> }
+                if steps > 1 { <progress max={steps.to_string()} value={done.to_string()} aria-hidden="true"></progress> }
             </header>
             <div class="lesson-card" key={format!("{step} {phase:?}")}>
                 { match &*card { Ok(card) => draw.card(card), Err(error) => draw.error_html(error) } }
             </div>
             { news }
+            { greeting(format!("Step {} of {steps}. {}", step + 1, (*card).as_ref().map_or("", |it| &it.title))) }
             { notice }
             <footer>
                 <a class="button plain" href={source.list_of_set().unwrap_or_else(|| "#learn".into())}>{ "All lessons" }</a>
@@ -229,7 +232,7 @@ impl Draw<'_> {
                 <div class="lesson-choices" role="group" aria-labelledby="lesson-asks">
                     { for question.choices.iter().enumerate().map(|(at, (choice, _))| self.action(choice, Weight::Normal, Request::Pick(at))) }
                 </div>
-                <div role="status">
+                <div class="lesson-notes">
                     { for card.picked.map(|picked| self.verdict(question, picked)) }
                     { render_note(self.source.question_points_note()) }
                 </div>
@@ -273,7 +276,7 @@ impl Draw<'_> {
                 }
                 { task }
                 <div class="lesson-buttons">{ for card.buttons.iter().enumerate().map(|(at, label)| self.action(label, weight, Request::Press(at))) }</div>
-                <div role="status">
+                <div class="lesson-notes">
                     { self.output_html() }
                     if let Some(reply) = &card.reply {
                         <div id="lesson-reply" class={classes!("lesson-note", card.is_mistake.then_some("is-warn"))}>
@@ -297,7 +300,7 @@ impl Draw<'_> {
 
     fn help_html(&mut self, card: &Card) -> Html {
         html! {
-            <div role="status">
+            <div class="lesson-notes">
                 { for card.hints.iter().map(|hint| html! { <div class="lesson-note lesson-hint">{ self.prose.text(hint) }</div> }) }
                 if let Some(solution) = &card.solution { <pre class="lesson-solution">{ command_text(&solution.replace(" | Out-Null", "")) }</pre> }
                 { render_note(self.source.goal_points_note(card)) }

@@ -1,6 +1,7 @@
 //! The ticket beside the lab, with the requests to other teams, the hints and the diagnosis.
 
 use lab_lessons::incident::{Diagnosis, Request, day_and_time, time_of_day};
+use lab_lessons::markup::plain;
 use lab_shell::teams::REQUEST_TIME;
 use yew::prelude::*;
 
@@ -12,6 +13,7 @@ use crate::state::lab::use_lab;
 use crate::state::page::{Page, current_page};
 use crate::state::prose::Prose;
 use crate::state::teams::AskTeam;
+use crate::widget::announcement::{announcement, greeting};
 use crate::widget::button::{Button, Weight};
 use crate::widget::form::{option, value};
 
@@ -63,6 +65,7 @@ pub(super) fn Pane(NightProps { state }: &NightProps) -> Html {
                 <AskTeam run={Callback::from(state.tools.run)} />
                 <div id="ticket-replies" role="log" aria-live="off" aria-label="Replies">{ for ticket.requests.iter().map(reply) }</div>
             </div>
+            { greeting(format!("{}: {}", night.lesson.title, night.subject)) }
             <DiagnosisForm state={state.clone()} />
         </section>
     }
@@ -129,7 +132,8 @@ fn DiagnosisForm(NightProps { state }: &NightProps) -> Html {
                 { option("", "Where?", target.is_empty()) }
                 { for ticket.targets.iter().map(|it| option(it, it, *it == target)) }
             </select>
-            <div id="ticket-hints" role="status">
+            { announcement(0, &ticket.shown_hints().last().map(|it| plain(it)).unwrap_or_default()) }
+            <div id="ticket-hints" class="lesson-notes">
                 { for ticket.shown_hints().iter().map(|hint| html! { <div class="lesson-note lesson-hint">{ prose.text(hint) }</div> }) }
             </div>
         </div>

@@ -17,6 +17,7 @@ use crate::state::page::{Page, current_page};
 use crate::state::prose::Prose;
 use crate::state::route::{self, Route};
 use crate::state::ui::Dialog;
+use crate::widget::announcement::greeting;
 use crate::widget::button::{Button, Reason, Weight};
 use crate::widget::command::command_text;
 use crate::widget::copy::CopyField;
@@ -65,6 +66,7 @@ pub(super) fn Sheet(SheetProps { state, post_mortem }: &SheetProps) -> Html {
                     </div>
                 }
             </header>
+            { greeting(format!("You reached {} of the 4 results. {}", post_mortem.results.marks().count(), post_mortem.headline)) }
             <ul class="night-results">{ for post_mortem.verdicts.iter().map(verdict) }</ul>
             <section class="card stack">
                 <h3>{ "What happened" }</h3>

@@ -38,10 +38,13 @@ struct ProofRowProps {
 #[component]
 fn ProofRow(ProofRowProps { bench, mark, proof }: &ProofRowProps) -> Html {
     let last = use_state(|| None::<(CommandMark, Verdict)>);
+    // The same verdict is spoken again.
+    let runs = use_mut_ref(|| 0_u32);
     let onclick = {
-        let (proof, last) = (*proof, last.setter());
+        let (proof, last, runs) = (*proof, last.setter(), runs.clone());
         bench.callback(move |bench, _| {
             let (mark, last) = (bench.mark(), last.clone());
+            runs.replace_with(|runs| *runs + 1);
             let proving = bench.lab.read(|lab| Proving::new(&lab.session, proof));
             let onverdict = Callback::from(move |verdict| last.set(Some((mark, verdict))));
             job::start(Box::new(ProofJob { proof, proving, verdict: None, onverdict }));
@@ -55,7 +58,7 @@ fn ProofRow(ProofRowProps { bench, mark, proof }: &ProofRowProps) -> Html {
     html! {
         <li class={state.class()}>
             <button type="button" class="button" {onclick}>{ dot(state) }{ proof.title() }</button>
-            <p class="finding" role="status">{ verdict.map(|it| it.sentence.clone()) }</p>
+            <p class="finding" role="status">if let Some(it) = verdict { <span key={*runs.borrow()}>{ &it.sentence }</span> }</p>
             { for watch }
         </li>
     }
