@@ -352,9 +352,9 @@ async fn diagram_is_a_list_that_can_be_navigated_and_selected() {
     assert_eq!(all(&root, "[tabindex='0']"), 1);
     let spoken = one(&root, "#diagram-vm-0 title").text_content().unwrap_or_default();
     assert!(spoken.starts_with("SQL1, VM on HV1, running"), "{spoken}");
-    press(&one(&root, "#diagram-host-0"), "ArrowDown").await;
+    press(&one(&root, "#diagram-host-0"), "PageDown").await;
     assert_eq!(focused().id(), "diagram-host-1");
-    press(&one(&root, "#diagram-host-0"), "ArrowRight").await;
+    press(&one(&root, "#diagram-host-0"), "ArrowDown").await;
     assert_eq!(focused().id(), "diagram-vm-0");
     press(&one(&root, "#diagram-vm-0"), "Enter").await;
     assert_eq!(heard.borrow().len(), 1);
