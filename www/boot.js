@@ -177,7 +177,10 @@
     const at = regions.findLastIndex((it) => it.contains(document.activeElement));
     const region = regions.at(event.shiftKey ? Math.max(at, 0) - 1 : (at + 1) % regions.length);
     const entry = [...region.querySelectorAll(ENTRIES)].find((it) => isShown(it) && it.closest(REGIONS) === region);
-    if (!entry) region.tabIndex = -1;
+    if (!entry) {
+      region.tabIndex = -1;
+      region.dataset.reached = "";
+    }
     (entry ?? region).focus();
   }
 

@@ -2,9 +2,7 @@
 
 use lab_tests::browser::{Key, Setup, Tab, in_browser, in_browser_with};
 
-use super::helpers::{
-    EXERCISE, html, open_tab, press, select_object, stored, toggle_tree, type_line, wait_for_parts,
-};
+use super::helpers::{EXERCISE, html, press, select_object, stored, toggle_tree, type_line, wait_for_parts};
 
 /// What a burst can do. `type` appends to a field, and `key` has Enter's default effect, as a keyboard would.
 const HANDS: &str = "

@@ -36,7 +36,7 @@ fn large_lab_is_navigated_by_keyboard_and_its_tree_scrolls_to_the_selection() {
         open_large_lab(tab);
         toggle_tree(tab);
         tab.css("#diagram-host-0").click();
-        tab.press(&[Key::Down]);
+        tab.press(&[Key::PageDown]);
         assert!(tab.focused().name().starts_with("N2, host, up"), "{}", tab.focused().name());
         tab.press(&[Key::Enter]);
         tab.find("heading", "N2");

@@ -7,7 +7,7 @@ return (async () => {
     const text = document.getElementById("lesson").innerText;
     if (text.includes("Lesson done")) return text;
     const next =
-      button("Next step", "Finish", "Hint", "Another hint", "Show the solution") ??
+      button("Next step", "Finish", "Hint", "Another hint", "Last hint, with the picture", "Show the solution") ??
       all(".lesson-choices button").find(once) ??
       once(button("Do it for me") ?? all(".lesson-buttons button")[0]);
     if (next) {

@@ -2,7 +2,7 @@
 
 use lab_tests::browser::{Key, Tab, in_browser};
 
-use super::helpers::{escape, open_lab_to_break, open_tab, select_object, show_panel, toggle_tree};
+use super::helpers::{escape, open_lab_to_break, select_object, show_panel, toggle_tree};
 
 #[test]
 fn palette_finds_a_command_by_its_words_and_runs_it() {

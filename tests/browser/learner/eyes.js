@@ -193,7 +193,7 @@ const eyes = {
       phase: phase(),
       step: all("#lesson > header span")[1]?.textContent ?? "Step 1 of 1",
       hints: hints().length,
-      next_hint: ["Hint", "Another hint", "Show the solution"].find(inPane) ?? "",
+      next_hint: ["Hint", "Another hint", "Last hint, with the picture", "Show the solution"].find(inPane) ?? "",
       solution: all("#lesson .lesson-solution")[0]?.textContent ?? "",
       is_covered: Boolean(cover()),
       has_part_menu: visible(".bench-menu").length > 0,

@@ -26,7 +26,7 @@ fn an_exam_gives_one_try_lets_a_task_be_skipped_and_reports_by_skill() {
 
         open(tab, include_str!("exam.lesson.md"));
         tab.find("radio", "Two").click();
-        assert!(!tab.has("region", "Picture"));
+        assert!(!tab.has("region", "View"));
         tab.assert_accessible();
         tab.find("button", "Answer and continue").click();
         wait_for_parts(tab);

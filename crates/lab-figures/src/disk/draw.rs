@@ -97,7 +97,11 @@ fn draw_host(sheet: &mut Sheet, card: Rect, world: &World, index: usize, access:
     let end = sheet.text((card.x + PAD, y - 6), name.as_str(), Font::Large, "");
     sheet.text((end + GAP, y - 6), role, Font::Strong, "");
     sheet.status((card.x + PAD, y + 18), mark, word);
-    sheet.say(&format!("{name} {role}: {word}."));
+    sheet.say(&if role.is_empty() {
+        format!("{name}: {word}.")
+    } else {
+        format!("{name}, the {role}: {word}.")
+    });
 }
 
 /// Squares along a straight line.
@@ -132,6 +136,11 @@ fn draw_disk(sheet: &mut Sheet, disk: Rect, world: &World) {
         let row = Rect::new(disk.x + PAD + 80, y, disk.width - 2 * PAD - 80, pitch - 6);
         sheet.text((disk.x + PAD, row.centre().1 + 4), label, Font::Note, "ink-full");
         let writers: Vec<usize> = (0..HOSTS.len()).filter(|index| is_writer(HOSTS[*index])).collect();
+        let names = Vec::from_iter(writers.iter().map(|index| world.host_name(HOSTS[*index]).to_string()));
+        sheet.say(&format!(
+            "{label}, written by: {}.",
+            if names.is_empty() { "nobody".into() } else { names.join(" and ") }
+        ));
         sheet.rect(row, 4, "f-empty");
         for (turn, index) in (0..).zip(&writers) {
             let width = row.width / writers.len() as i32;

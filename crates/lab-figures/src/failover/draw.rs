@@ -107,7 +107,7 @@ fn draw_hosts(sheet: &mut Sheet, area: Rect, session: &Session, sides: &[VoteCou
             Mark::Bad | Mark::Off => "f-off",
         };
         sheet.rect(rect, 8, class);
-        sheet.say(&format!("{name} is {word}."));
+        sheet.say(&format!("{name}: {word}."));
         let vms: Vec<VmId> = world.vms.ids().filter(|vm| world.vm_place(*vm) == host).collect();
         let inside = rect.grown(-6, -4);
         let title = Font::Name.fit_name(name.as_str(), inside.width / 2);
@@ -165,7 +165,7 @@ fn draw_vms(sheet: &mut Sheet, area: Rect, vms: &[VmId], world: &World) {
         if has_words {
             sheet.text((area.x + 4, y + 28), &Font::Note.fit(word, area.width - 6), Font::Note, "");
         }
-        sheet.say(&format!("{name} is {word} there."));
+        sheet.say(&format!("{name}, on that host: {word}."));
     }
     if vms.len() > shown && room > 1 {
         sheet.text(

@@ -6,7 +6,7 @@ use lab_kernel::SimDuration;
 use lab_stage::drawing::{Font, Rect};
 use lab_view::mark::Mark;
 
-use super::lane::{Lane, total};
+use super::lane::{Lane, Wait, total};
 use super::snapshot::Snapshot;
 use crate::sheet::{GAP, LINE, Sheet, span};
 
@@ -59,6 +59,13 @@ pub(super) fn draw(sheet: &mut Sheet, area: Rect, lane: &Lane, now: SimDuration,
     let users = if has_axis { "Users" } else { "" };
     let names = [users].into_iter().chain(strips.iter().map(|it| it.0)).collect();
     sheet.lanes((area.x, top), area.width, &Lanes { time, pitch, names, bars });
+    let row =
+        |it: &Wait| vec![it.word.to_owned(), span(it.from), span(it.until.min(now).saturating_sub(it.from))];
+    sheet.description.table(
+        &format!("Downtime: {}", lane.name),
+        &["Phase", "Begins after", "Lasts"],
+        waits().map(row).collect(),
+    );
     for (row, wait) in (count - causes..count).zip(waits()) {
         let (y, length) =
             (top + row as i32 * pitch + pitch / 2 + 7, span(wait.until.min(now).saturating_sub(wait.from)));

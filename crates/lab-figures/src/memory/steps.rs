@@ -67,6 +67,10 @@ pub(super) fn describe(sheet: &mut Sheet, picture: &Picture<'_>) {
         vec![words::label(step.kind), step.size.to_string(), span(step.took()), users.to_owned()]
     };
     let rows = picture.shown.steps.iter().filter(is_told).map(row).collect();
+    if let Some(step) = picture.step().filter(|it| it.size.0 > 0) {
+        let sent = picture.so_far(step, step.copied);
+        sheet.say(&format!("{}: {sent} of {} sent.", words::label(step.kind), step.size));
+    }
     sheet.description.table(title(picture.shown.kind), &["Step", "To send", "Time", "Users"], rows);
 }
 

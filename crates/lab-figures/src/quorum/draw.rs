@@ -289,9 +289,11 @@ fn describe_rounds(sheet: &mut Sheet, votes: &Votes, session: &Session) {
             true => count(&round.settled[0]),
             false => "stopped".to_owned(),
         };
-        vec![words::label(round.blow), count(round.survivors_at_failure()), recount]
+        let at_failure =
+            if session.now() < round.from { "not yet".into() } else { count(round.survivors_at_failure()) };
+        vec![words::label(round.blow), at_failure, recount]
     };
-    let rows = votes.rounds.iter().filter(|round| round.from <= session.now()).map(row).collect();
+    let rows = votes.rounds.iter().map(row).collect();
     sheet.description.table(ROUNDS, &["Failure", COUNTS[0], COUNTS[1]], rows);
 }
 

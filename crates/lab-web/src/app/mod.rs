@@ -33,6 +33,7 @@ use crate::state::shortcuts::{Press, Shortcut};
 use crate::state::store::{Store, use_store, use_whenever};
 use crate::state::ui::{Dialog, Part, SIZES, Theme, UiState};
 use crate::state::{object, places, route, seek};
+use crate::widget::announcement::announcement;
 
 #[derive(Properties, Clone, PartialEq)]
 pub struct AppProps {
@@ -117,7 +118,7 @@ fn Layout(props: &AppProps) -> Html {
         centre: html! { <PanelTabs place={Place::Centre} label="Views" {is_bare} /> },
         side: html! { if !is_blind { <Fetched piece={Piece::Details} /> } },
         dock: html! { <PanelTabs place={Place::Dock} label="Dock" {is_bare} /> },
-        above: html! { <Overlays /> },
+        above: html! { <><Overlays /><Voice /></> },
         folded,
         is_dock_open,
         dock_tab,
@@ -126,6 +127,13 @@ fn Layout(props: &AppProps) -> Html {
         root,
     };
     frame.html()
+}
+
+/// Speaks for the console, also while that is not shown.
+#[component]
+fn Voice() -> Html {
+    let (serial, text) = use_lab((), |lab, ()| lab.console.spoken().clone());
+    announcement(serial, &text)
 }
 
 #[derive(Properties, PartialEq)]

@@ -260,7 +260,7 @@ impl Console {
     /// Logs a script that ran elsewhere, and its output.
     pub(crate) fn report(&mut self, script: &str, blocks: impl Iterator<Item = OutputBlock>) {
         self.mirror(script);
-        self.print(blocks.collect());
+        self.print_and_announce(blocks.collect());
     }
 
     /// Whether a line is running or waiting to run.

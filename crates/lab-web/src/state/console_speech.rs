@@ -11,6 +11,7 @@ pub(crate) struct Speech {
     text: String,
     lines: usize,
     first_error: Option<String>,
+    first_warning: Option<String>,
 }
 
 impl Speech {
@@ -19,8 +20,10 @@ impl Speech {
             let lines = block.spoken.as_ref().unwrap_or(&block.text).lines().map(str::trim);
             for line in lines.filter(|it| !it.is_empty()) {
                 self.lines += 1;
-                if block.kind == LineKind::Error {
-                    self.first_error.get_or_insert_with(|| as_sentence(line));
+                match block.kind {
+                    LineKind::Error => _ = self.first_error.get_or_insert_with(|| as_sentence(line)),
+                    LineKind::Warning => _ = self.first_warning.get_or_insert_with(|| as_sentence(line)),
+                    _ => (),
                 }
                 if self.text.len() <= MOST_BYTES {
                     self.text += &as_sentence(line);
@@ -34,9 +37,9 @@ impl Speech {
             0 => "Done.".to_owned(),
             _ if self.text.len() <= MOST_BYTES => self.text.trim_end().to_owned(),
             lines => {
-                let (error, lines) =
-                    (self.first_error.as_deref().unwrap_or_default(), lab_text::counted(lines, "line"));
-                format!("{error}The output has {lines}. Press F2 to read it.")
+                let trouble =
+                    self.first_error.as_deref().or(self.first_warning.as_deref()).unwrap_or_default();
+                format!("{trouble}The output has {}. Press F2 to read it.", lab_text::counted(lines, "line"))
             }
         }
     }

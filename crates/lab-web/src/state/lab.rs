@@ -14,7 +14,7 @@ use lab_world::{Command, Event, Refusal, World};
 use yew::prelude::*;
 
 use super::actions::fix::Fix;
-use super::console::Console;
+use super::console::{Console, LineKind};
 use super::object::ObjectRef;
 use super::route::Route;
 use super::seek::{self, Step};
@@ -293,7 +293,7 @@ impl Lab {
         let line =
             self.mirror.map(|line| format!(": {}", line(self.session.world(), command))).unwrap_or_default();
         let more = if more > 0 { format!(", and {more} more") } else { String::new() };
-        self.console.note(&format!("{what}{line}{more}. Time is paused."));
+        self.console.announce(LineKind::Note, &format!("{what}{line}{more}. Time is paused."));
     }
 
     /// Why a command would be refused now.

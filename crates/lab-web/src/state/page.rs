@@ -14,7 +14,7 @@ use super::shortcuts::Shortcut;
 use super::store::Store;
 use super::ui::{Dialog, Part, PauseOn, UiState};
 use crate::platform::dom;
-use crate::platform::pump::{Pump, next_speed};
+use crate::platform::pump::{Pump, next_speed, speed_text};
 use crate::widget::button::Reason;
 use crate::widget::status::Mark;
 
@@ -146,12 +146,10 @@ impl Page {
                 lab.step();
             }),
             Shortcut::StepBack => self.take_step(Step::Back),
-            Shortcut::Slower => {
-                self.lab.write(|lab| lab.speed_permille = next_speed(lab.speed_permille, false))
-            }
-            Shortcut::Faster => {
-                self.lab.write(|lab| lab.speed_permille = next_speed(lab.speed_permille, true))
-            }
+            Shortcut::Slower | Shortcut::Faster => self.lab.write(|lab| {
+                lab.speed_permille = next_speed(lab.speed_permille, action == Shortcut::Faster);
+                lab.console.speak(format!("The speed is {}.", speed_text(lab.speed_permille)));
+            }),
             Shortcut::NextEvent => self.take_step(Step::NextEvent),
             Shortcut::Undo => self.take_step(Step::Undo),
             Shortcut::Redo => self.take_step(Step::Redo),

@@ -1,6 +1,7 @@
 //! Keys for the whole page. Single letters can be switched off; keys typed into a field stay there.
 
 use super::lab::Lab;
+use super::page::current_page;
 
 /// The effect of a shortcut.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -59,9 +60,9 @@ pub const ALL: &[(&str, Shortcut, &str)] = &[
     ("?", Shortcut::Help, "This list"),
 ];
 
-/// Whether this key alone is a shortcut. Its capital letter is not.
+/// Whether this key alone is a shortcut now. Its capital letter is not.
 pub(crate) fn has_key(key: &str) -> bool {
-    ALL.iter().any(|it| it.0 == key)
+    ALL.iter().any(|it| it.0 == key) && current_page().is_some_and(|page| page.ui.read(|ui| ui.letters))
 }
 
 /// A key press, without the browser.

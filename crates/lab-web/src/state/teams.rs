@@ -26,11 +26,7 @@ pub(crate) fn AskTeam(AskTeamProps { run }: &AskTeamProps) -> Html {
     let targets_of = |task: &Task| offers.iter().find(|it| it.0 == task.name).map_or(&[][..], |it| &it.1);
     let targets = targets_of(task);
     let chosen = targets.iter().find(|it| **it == *target).or(targets.first()).cloned().unwrap_or_default();
-    let team = |tasks: &[Task]| {
-        let offered = tasks.iter().filter(|it| !targets_of(it).is_empty());
-        let options: Vec<Html> = offered.map(|it| option(it.name, it.title, it.name == task.name)).collect();
-        html! { if !options.is_empty() { <optgroup label={format!("{} team", tasks[0].team)}>{ options }</optgroup> } }
-    };
+    let offer = |it: &Task| option(it.name, &format!("{}: {}", it.team, it.title), it.name == task.name);
     let ontask = Callback::from(move |event: Event| {
         Task::named(&value(&event)).into_iter().for_each(|it| name.set(it.name))
     });
@@ -40,7 +36,7 @@ pub(crate) fn AskTeam(AskTeamProps { run }: &AskTeamProps) -> Html {
     html! {
         <div class="ask-team">
             <select class="field" aria-label="Request" onchange={ontask}>
-                { for TASKS.chunk_by(|one, next| one.team == next.team).map(team) }
+                { for TASKS.iter().filter(|it| !targets_of(it).is_empty()).map(offer) }
             </select>
             if task.needs_target() {
                 <select class="field" aria-label="Subject of the request" onchange={ontarget}>

@@ -37,12 +37,13 @@ pub(crate) fn goal(
             TYPED.with_borrow_mut(|it| it.0 = typed);
             return None;
         }
-        letter if letter.chars().count() == 1 && letter.chars().all(char::is_alphanumeric) => {
-            if typed.is_empty() && is_shortcut(letter) {
+        letter if letter.chars().count() == 1 => {
+            let counts = letter.chars().all(char::is_alphanumeric);
+            if typed.is_empty() && (!counts || is_shortcut(letter)) {
                 return None;
             }
-            typed += &letter.to_ascii_lowercase();
-            let goal = find(&typed, at, names).or(at);
+            typed.extend(counts.then(|| letter.to_ascii_lowercase()));
+            let goal = if counts { find(&typed, at, names).or(at) } else { at };
             TYPED.set((typed, event.time_stamp()));
             goal?
         }
@@ -53,7 +54,7 @@ pub(crate) fn goal(
     Some(goal)
 }
 
-/// Spaces in a name are not typed, because that key presses a button. One letter again leads to the next name with it.
+/// Only the letters and digits of a name count. One letter again leads to the next name with it.
 fn find(typed: &str, at: Option<usize>, names: &[String]) -> Option<usize> {
     let first = typed.chars().next()?;
     let is_one_letter = typed.chars().all(|it| it == first);

@@ -12,7 +12,6 @@ use super::offers::Offers;
 use super::view::{ConsoleViewProps, is_selecting};
 use crate::platform::dom;
 use crate::state::console::Question;
-use crate::widget::announcement::announcement;
 
 pub(super) const INPUT_ID: &str = "console-input";
 const OFFERS_ID: &str = "console-offers";
@@ -166,7 +165,6 @@ pub(super) fn Entry(props: &ConsoleViewProps) -> Html {
     let spoken = draft.offers.spoken().unwrap_or_else(|| remark.unwrap_or_default().to_owned());
     html! {
         <>
-            { announcement(props.spoken.0, &props.spoken.1) }
             <p class="unseen" role="status">{ spoken }</p>
             <div class={classes!("console-entry", (draft.text.contains('\n') && props.question.is_none()).then_some("is-script"))}>
                 if let Some(question) = &props.question {

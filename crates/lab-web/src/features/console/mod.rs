@@ -55,8 +55,7 @@ pub(crate) struct ConsoleProps {
 pub(crate) fn ConsolePanel(props: &ConsoleProps) -> Html {
     let runner = use_runner(&props.load_shell);
     let Runner { lab, ui, .. } = runner.clone();
-    let (lines, prompt, spoken) =
-        use_lab((), |lab, ()| (lab.console.lines(), lab.console.prompt(), lab.console.spoken().clone()));
+    let (lines, prompt) = use_lab((), |lab, ()| (lab.console.lines(), lab.console.prompt()));
     let (question, proposal) =
         use_lab((), |lab, ()| (lab.console.question.clone(), lab.console.proposal.clone()));
     let is_closed = use_store((), |ui: &UiState, ()| ui.is_console_closed());
@@ -83,7 +82,7 @@ pub(crate) fn ConsolePanel(props: &ConsoleProps) -> Html {
     };
     let complete = completer(lab.clone());
     let is_incomplete = Callback::from(move |text: String| lab.read(|lab| lab.console.is_incomplete(&text)));
-    let view = html! { <ConsoleView {lines} {prompt} {question} {onfocus} {onsubmit} {complete} {is_incomplete} {spoken} {proposal} {onproposed} {unsent} {onedit} {tools} {is_closed} {onescape} /> };
+    let view = html! { <ConsoleView {lines} {prompt} {question} {onfocus} {onsubmit} {complete} {is_incomplete} {proposal} {onproposed} {unsent} {onedit} {tools} {is_closed} {onescape} /> };
     upload::drop_zone("console-drop", onread, view)
 }
 

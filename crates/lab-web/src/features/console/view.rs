@@ -28,9 +28,6 @@ pub struct ConsoleViewProps {
     /// Whether a text needs a further line.
     #[prop_or(Callback::from(|_| false))]
     pub is_incomplete: Callback<String, bool>,
-    /// What a screen reader says about the last output, with its serial.
-    #[prop_or_default]
-    pub spoken: (u64, String),
     /// A text to put into the input.
     #[prop_or_default]
     pub proposal: Option<String>,

@@ -87,15 +87,15 @@ pub(super) fn FigureView(ViewProps { player: store, header, onleave }: &ViewProp
                 </section>
             </div>
             // Outside the figure, because a screen reader is silent about whatever is busy.
-            { for announcer(player) }
+            { announcer(player) }
         </>}
     })
 }
 
 /// Another setting may lead to the same sentence, which is then spoken again.
-fn announcer(player: &Player) -> Option<Html> {
-    let text = player.sentence()?.to_owned();
-    Some(html! { <Announcer topic={player.address() + &text} {text} /> })
+fn announcer(player: &Player) -> Html {
+    let text = player.sentence().unwrap_or_default().to_owned();
+    html! { <Announcer topic={player.address() + &text} {text} /> }
 }
 
 fn comparison(both: [(String, &str); 2]) -> Html {

@@ -22,7 +22,7 @@ pub(crate) fn help(ui: &Store<UiState>, letters: bool, lab: &Lab) -> Html {
                 <dt><kbd>{ "F6" }</kbd></dt><dd>{ "Go to the next region of the page, or with Shift to the one before" }</dd>
             </dl>
             <label class="check"><input type="checkbox" checked={letters} {onchange} />{ " Use single-key shortcuts" }</label>
-            <p class="quiet">{ "In the picture, the Build tab and menus, move with the arrow keys or type the start of a name. Select with Enter. Everything shown is simulated." }</p>
+            <p class="quiet">{ "In the picture, the Build tab and menus, move with the arrow keys or type the start of a name, with a capital. Select with Enter. Everything shown is simulated." }</p>
             <p><a class="button" href="docs/index.html" target="_blank">{ "Open the manual" }</a></p>
             <h3>{ "Glossary" }</h3>
             { definitions(glossary::by_word()) }

@@ -16,6 +16,7 @@ use super::preview::PreviewState;
 use super::source::CardSource;
 use super::{exam, score, to_reason};
 use crate::platform::pump::wall_ms;
+use crate::state::console::LineKind;
 use crate::state::course::lesson::{LessonHandle, Score};
 use crate::state::course::review;
 use crate::state::lab::Lab;
@@ -262,7 +263,7 @@ impl CardSource for LessonState {
             Request::RestartStep => {
                 attempt.restart_step(&mut lab.session);
                 self.begin_step(lab);
-                lab.console.note("The step has been restarted.");
+                lab.console.announce(LineKind::Note, "The step has been restarted.");
             }
             Request::Advance => {
                 attempt.advance(&mut lab.session).map_err(to_reason)?;

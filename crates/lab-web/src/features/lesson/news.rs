@@ -16,22 +16,35 @@ pub(super) fn use_news(card: Option<&Card>, revision: u32, is_exam: bool) -> Htm
     let text = match before.as_ref().zip(card) {
         Some((before, card)) if before.step == card.step => match (before.phase, card.phase) {
             (Phase::Asking, Phase::Asking) if revision != revision_before => verdict(card),
-            (Phase::Asking, Phase::Doing) => {
-                card.goals.iter().map(|it| format!("Goal: {}. ", it.title)).collect()
-            }
+            (Phase::Asking, Phase::Doing) => goals(card),
             // An exam keeps its verdicts until the end.
             (Phase::Asking, Phase::Passed) if !is_exam => verdict(card),
             (Phase::Doing, Phase::Doing) => reached_goals(before, card) + &new_help(before, card),
             (Phase::Doing, Phase::Passed) => reached_goals(before, card) + ending(card),
-            (Phase::Passed, Phase::Summary) => "The lesson is done.".to_owned(),
+            (Phase::Passed, Phase::Summary) => {
+                format!("The lesson is done, with {}.", lab_text::counted(card.points as usize, "point"))
+            }
             _ => String::new(),
         },
         _ => String::new(),
     };
+    // Old news would mislead somebody who reads the pane.
+    if before.as_ref().map(|it| (it.step, &it.reply)) != card.map(|it| (it.step, &it.reply)) {
+        news.1.clear();
+    }
     if !text.is_empty() {
         *news = (news.0 + 1, plain(text.trim_end()));
     }
     announcement(news.0, &news.1)
+}
+
+/// What is said when a step begins.
+pub(super) fn opening(card: &Card) -> String {
+    format!("Step {} of {}. {}. {}", card.step.0 + 1, card.step.1, card.title, goals(card))
+}
+
+fn goals(card: &Card) -> String {
+    card.goals.iter().map(|it| format!("Goal: {}. ", it.title)).collect()
 }
 
 fn choice(card: &Card) -> Option<(&Question, usize)> {

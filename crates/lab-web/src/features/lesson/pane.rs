@@ -8,7 +8,7 @@ use yew::prelude::*;
 
 use super::at_work::OnRealCluster;
 use super::lesson_state::{LessonState, Request, has_settled};
-use super::news::use_news;
+use super::news::{self, use_news};
 use super::progress;
 use super::score;
 use super::source::CardSource;
@@ -19,11 +19,13 @@ use crate::state::page::{Page, current_page};
 use crate::state::prose::Prose;
 use crate::state::store::use_store;
 use crate::state::ui::{Dialog, UiState};
-use crate::widget::announcement::greeting;
+use crate::widget::announcement::Announcer;
 use crate::widget::button::{Button, Weight};
 use crate::widget::command::command_text;
 use crate::widget::status::{Mark, dot};
 
+const BY_KEYBOARD: &str =
+    "F6 moves to the next region of the page. Type the name of a part or an action there to reach it.";
 const WITHOUT_DRAGGING: &str =
     "Instead of dragging, you can select either part and choose the action that names the other.";
 
@@ -81,7 +83,7 @@ pub(super) fn Pane(PaneProps { source }: &PaneProps) -> Html {
                 { match &*card { Ok(card) => draw.card(card), Err(error) => draw.error_html(error) } }
             </div>
             { news }
-            { greeting(format!("Step {} of {steps}. {}", step + 1, (*card).as_ref().map_or("", |it| &it.title))) }
+            <Announcer topic={step.to_string()} text={(*card).as_ref().map(news::opening).unwrap_or_default()} greets=true />
             { notice }
             <footer>
                 <a class="button plain" href={source.list_of_set().unwrap_or_else(|| "#learn".into())}>{ "All lessons" }</a>
@@ -286,6 +288,7 @@ impl Draw<'_> {
                     }
                 </div>
                 { render_goals(&card.goals) }
+                if card.buttons.is_empty() { <p class="unseen description">{ BY_KEYBOARD }</p> }
                 { self.help_html(card) }
                 { render_note(self.source.panels().contains(&"build").then(|| WITHOUT_DRAGGING.into())) }
                 <div id="lesson-help" class="lesson-tools">

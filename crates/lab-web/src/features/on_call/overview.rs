@@ -56,7 +56,7 @@ pub(crate) fn Overview(OverviewProps { tools }: &OverviewProps) -> Html {
             <div class="start">
                 <a class="button primary large" href={address_of(seeds.0)}>{ "Take a ticket" }</a>
                 <a class="button large" href={address_of(today)}>{ if is_today_closed { "Today’s post-mortem" } else { "Incident of the day" } }</a>
-                if let Some(seed) = open { <a href={address_of(seed)}>{ format!("Continue incident {seed}") }</a> }
+                if let Some(seed) = open { <a class="button large" href={address_of(seed)}>{ format!("Continue incident {seed}") }</a> }
             </div>
             if record.tries().is_empty() { <ol class="night-steps">{ for STEPS.map(step) }</ol> }
             <section class="card night-record">
@@ -98,7 +98,7 @@ fn Drill(OverviewProps { tools }: &OverviewProps) -> Html {
     html! {
         <section class="card stack">
             <h2>{ "Drill on your own cluster" }</h2>
-            if tab::load(&drill::route()).is_some() { <p><a href={format!("#{}", drill::route().fragment())}>{ "Go back to your last drill" }</a></p> }
+            if tab::load(&drill::route()).is_some() { <p><a class="button" href={format!("#{}", drill::route().fragment())}>{ "Go back to your last drill" }</a></p> }
             if let Some((name, lab)) = offer {
                 <p>{ format!("A drill plants a fault in a copy of {name}, the cluster of your lab.") }</p>
                 <div>{ Button::text(format!("Drill on {name}"), Callback::from(move |()| drill::start(lab.clone(), tools))).html() }</div>

@@ -5,7 +5,7 @@ use lab_workbench::needs::Need;
 use lab_workbench::picture::{ArrayCard, Chip, HostCard, Picture, Stage, Tile};
 use yew::prelude::*;
 
-use crate::widget::announcement::announcement;
+use crate::widget::announcement::Announcer;
 use crate::widget::status::Mark;
 
 pub(super) fn describe(picture: &Picture) -> Description {
@@ -15,7 +15,7 @@ pub(super) fn describe(picture: &Picture) -> Description {
             .cluster
             .as_ref()
             .map_or("Hosts in no cluster".into(), |it| format!("Nodes of {}", it.cluster.name));
-        let columns = ["Host", "State", "Installed", "Networks", "Virtual switches", "Disks", "VMs"];
+        let columns = ["Host", "Details", "Installed", "Networks", "Virtual switches", "Shared disks", "VMs"];
         all.table(&heading, &columns, group.hosts.iter().map(host_row).collect());
         group.cluster.iter().flat_map(|it| [&it.cluster, &it.witness]).for_each(|it| all.say(&with_note(it)));
     }
@@ -29,7 +29,7 @@ pub(super) fn describe(picture: &Picture) -> Description {
             list(hosts.chain(arrays).map(|it| it.name.clone())),
         ]
     });
-    all.table("Networks", &["Network", "State", "Connected"], networks.collect());
+    all.table("Networks", &["Network", "Details", "Connected"], networks.collect());
     picture.arrays.iter().for_each(|array| describe_array(&mut all, array));
     all.table(
         "Sites",
@@ -91,5 +91,6 @@ pub(super) fn use_progress(needs: &[Need], offers_help: bool) -> Html {
     if !text.is_empty() {
         *news = (news.0 + 1, text);
     }
-    announcement(news.0, &news.1)
+    // It comes after the result of the gesture.
+    html! { <Announcer topic={news.0.to_string()} text={news.1.clone()} /> }
 }
