@@ -89,7 +89,7 @@
     // On a slow connection, the user might otherwise click the front page and lose the link.
     if (/^#[a-z]\d+\./.test(location.hash)) say("Opening the run…", true);
     if (/^#(x\d+\.|lesson-|file-|set-)/.test(location.hash)) say("Loading the lesson…", true);
-    if (/^#on-call-/.test(location.hash)) say("Loading the incident…", true);
+    if (location.hash.startsWith("#on-call-")) say("Loading the incident…", true);
     if (/^#(figure-|lecture)/.test(location.hash)) say("Loading the figure…", true);
     // The program says what is wrong with a link.
     showTask().catch(() => undefined);

@@ -23,10 +23,8 @@ pub(crate) fn goal(
     is_shortcut: fn(&str) -> bool,
 ) -> Option<usize> {
     let (key, last) = (event.key(), names.len().checked_sub(1)?);
-    let earlier = TYPED.with_borrow_mut(|(letters, time)| {
-        Some(std::mem::take(letters)).filter(|_| event.time_stamp() - *time < TYPING_PAUSE_MS)
-    });
-    let mut typed = earlier.unwrap_or_default();
+    let (letters, time) = TYPED.take();
+    let mut typed = if event.time_stamp() - time < TYPING_PAUSE_MS { letters } else { String::new() };
     let goal = match key.as_str() {
         _ if event.ctrl_key() || event.alt_key() || event.meta_key() => return None,
         "ArrowDown" | "ArrowRight" => at.map_or(0, |at| last.min(at + 1)),
@@ -34,7 +32,7 @@ pub(crate) fn goal(
         "Home" => 0,
         "End" => last,
         "Shift" => {
-            TYPED.with_borrow_mut(|it| it.0 = typed);
+            TYPED.set((typed, time));
             return None;
         }
         letter if letter.chars().count() == 1 => {

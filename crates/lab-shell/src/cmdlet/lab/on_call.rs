@@ -58,7 +58,7 @@ fn find_target(run: &Invocation<'_>, task: &Task) -> Result<FaultTarget, ErrorRe
     let refuse = |message| Err(ErrorRecord::refusal(Category::InvalidArgument, "TargetMissing", message));
     match (run.text("Target").filter(|_| task.needs_target()), &targets[..]) {
         (_, []) => refuse(format!("This lab has nothing that the task {} applies to.", task.name)),
-        (Some(given), _) => find::pick("target of this task", &given, targets.iter().cloned(), ""),
+        (Some(given), _) => find::pick("target of this task", given, targets.iter().cloned(), ""),
         (None, [(only, _)]) => Ok(*only),
         (None, [(_, first), ..]) => {
             refuse(format!("The task {} needs a target, as in: {}", task.name, task.line(first.as_str())))

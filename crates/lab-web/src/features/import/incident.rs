@@ -13,8 +13,6 @@ const ROWS_PER_PAGE: usize = 40;
 const CLAIMS_PER_PAGE: usize = 8;
 const MAX_LINES: usize = 20;
 
-/// Shows a line that a statement rests on.
-
 pub(super) fn view(state: &State) -> Html {
     let import = &state.import;
     let has_story =

@@ -16,6 +16,9 @@ use crate::widget::icon::Icon;
 /// The storage key of the shift that was last made.
 const DRAFT: &str = "make-shift";
 
+/// Changes a shift according to the value of a field.
+type Edit = Box<dyn Fn(&mut Shift, &str)>;
+
 fn new_number() -> u32 {
     1 + (js_sys::Math::random() * 9_999.0) as u32
 }
@@ -35,7 +38,7 @@ pub(crate) fn MakeShift() -> Html {
         // Without storage, the trainer chooses again next time.
         let _ = (storage::save_in_both(DRAFT, name), storage::save_in_both(SITE, site));
     });
-    let change = |how: Box<dyn Fn(&mut Shift, &str)>| {
+    let change = |how: Edit| {
         let shift = shift.clone();
         Callback::from(move |text: String| {
             let mut changed = (*shift).clone();
