@@ -8,85 +8,108 @@
 //! a bundle of their own, in which they also compress better. The same holds for a figure. It shares many chunks with
 //! the lesson, so its bundle holds copies, which are used only at the address of a figure.
 
+use std::collections::BTreeMap;
 use std::fs;
 use std::path::Path;
 
+use serde_json::Value;
 use xtask::first_visit::{FIGURE_BUNDLE, OPENING_BUNDLE};
 
 use crate::error::{Error, Result};
 
 /// In bytes. A larger chunk keeps its own file, so that only the labs that need it fetch it.
-pub(super) const SMALL_CHUNK: u64 = 8_000;
+pub(super) const SMALL_CHUNK: usize = 8_000;
 
 const BUNDLE: &str = "chunks.wasm";
 const OPENING_PART: &str = "opening";
 const FIGURE_PART: &str = "figures";
 const LOADER: &str = "parts.js";
+const PART_EXPORT: &str = "export const __wasm_split_load_";
 const EMPTY_MODULE: &[u8] = b"\0asm\x01\0\0\0";
 const CUSTOM_SECTION: u8 = 0;
 
-/// Like the splitter's own fetchers, it starts the download at once, and tries again after a failure.
-pub(super) const FROM_BUNDLE: &str = r#"
-function fromBundle(file, name) {
-    return () => {
-        const bundle = fromBundle[file] ??= WebAssembly.instantiateStreaming(fetch(new URL(`./${file}`, import.meta.url)));
-        bundle.catch(() => { fromBundle[file] = undefined; });
-        return async (imports) => WebAssembly.instantiate(WebAssembly.Module.customSections((await bundle).module, name)[0], imports);
-    };
-}
-function forFigure(file, name, usual) {
-    return () => (/^#(figure-|lecture)/.test(globalThis.location?.hash) && !globalThis.oneFile ? fromBundle(file, name) : usual)();
-}
-"#;
+/// Fetches the chunks in a table. The splitter writes a function for each chunk, and these weigh twice as much.
+pub(super) const CHUNK_LOADER: &str = include_str!("../../tools/chunks.js");
 
-/// Moves chunks among these files into the bundles. The loader must not be minified yet.
-pub(super) fn pack(folder: &Path, names: &[String]) -> Result {
+/// The script that the splitter wrote, taken apart.
+#[derive(Debug, PartialEq)]
+struct Loader<'a> {
+    /// The functions that all parts use.
+    head: &'a str,
+    /// The number of each chunk, and the parts that share it.
+    chunks: Vec<(&'a str, Vec<&'a str>)>,
+    /// The name of each part, and the function that fetches its own file.
+    parts: Vec<(&'a str, &'a str)>,
+}
+
+impl<'a> Loader<'a> {
+    fn read(script: &'a str) -> Option<Self> {
+        let mut sections = script.split(PART_EXPORT);
+        let mut before_parts = sections.next()?.split("\n/* ");
+        let head = before_parts.next()?;
+        let chunk = |text: &'a str| {
+            let (parts, rest) = text.split_once(" */\nconst __chunk_")?;
+            Some((rest.split_once(' ')?.0, parts.split(", ").collect()))
+        };
+        let part = |text: &'a str| {
+            let (name, rest) = text.split_once(" = wrapAsyncCb(makeLoad(")?;
+            Some((name, rest.rsplit_once(", [")?.0))
+        };
+        let chunks = before_parts.map(chunk).collect::<Option<Vec<_>>>()?;
+        let parts = sections.map(part).collect::<Option<Vec<_>>>()?;
+        (!chunks.is_empty() && !parts.is_empty()).then_some(Self { head, chunks, parts })
+    }
+
+    fn numbers_of(&self, names: &[&str]) -> impl Iterator<Item = usize> {
+        (0..self.parts.len()).filter(move |number| names.contains(&self.parts[*number].0))
+    }
+
+    /// The script with the rows of `chunks.js` in place of the splitter's functions.
+    fn with_table(&self, table: Vec<Value>) -> String {
+        let export = |(number, (name, fetcher)): (usize, &(&str, &str))| {
+            format!("{PART_EXPORT}{name} = wrapAsyncCb(makeLoad({fetcher}, chunksOf({number})));\n")
+        };
+        let exports: String = self.parts.iter().enumerate().map(export).collect();
+        let table = Value::from(table);
+        format!("{}\n{CHUNK_LOADER}const chunksOf = chunkLoaders({table}, makeLoad);\n{exports}", self.head)
+    }
+}
+
+/// Moves the chunks in this folder into the bundles. The loader must not be minified yet.
+pub(super) fn pack(folder: &Path) -> Result {
     let unreadable = |error| Error::unreadable(folder, &error);
     let unwritable = |error| Error::unwritable(folder, &error);
-    let mut loader = fs::read_to_string(folder.join(LOADER)).map_err(unreadable)?;
-    let mut bundles = [BUNDLE, OPENING_BUNDLE, FIGURE_BUNDLE].map(|file| (file, EMPTY_MODULE.to_vec()));
-    for name in names.iter().filter(|name| name.starts_with("chunk_")) {
-        let chunk = fs::read(folder.join(name)).map_err(unreadable)?;
-        let parts = parts_of(&loader, name)?;
-        let [is_for_opening, is_for_figure] = [OPENING_PART, FIGURE_PART].map(|part| parts.contains(&part));
-        if is_for_figure {
-            let (file, bundle) = &mut bundles[2];
-            loader =
-                with_fetcher(&loader, name, |usual| format!("forFigure(\"{file}\", \"{name}\", {usual})"))?;
-            bundle.extend(custom_section(name, &chunk));
+    let script = fs::read_to_string(folder.join(LOADER)).map_err(unreadable)?;
+    let loader = Loader::read(&script).ok_or_else(|| {
+        let remedy = "Adapt crates/xtask/src/build/bundle.rs to this version of wasm-split";
+        Error::new(LOADER, "the splitter has not written it in the expected way", remedy)
+    })?;
+    let mut files = BTreeMap::new();
+    let mut table = Vec::new();
+    for (row, (number, parts)) in loader.chunks.iter().enumerate() {
+        let path = folder.join(format!("chunk_{number}.wasm"));
+        let chunk = fs::read(&path).map_err(unreadable)?;
+        fs::remove_file(path).map_err(unwritable)?;
+        let bundles =
+            [usual_bundle(parts, chunk.len()), parts.contains(&FIGURE_PART).then_some(FIGURE_BUNDLE)];
+        for bundle in bundles.into_iter().flatten() {
+            let bytes = files.entry(bundle.to_owned()).or_insert_with(|| EMPTY_MODULE.to_vec());
+            bytes.extend(custom_section(&row.to_string(), &chunk));
         }
-        if is_for_opening || (chunk.len() as u64) < SMALL_CHUNK {
-            let (file, bundle) = &mut bundles[usize::from(is_for_opening)];
-            loader = with_fetcher(&loader, name, |_| format!("fromBundle(\"{file}\", \"{name}\")"))?;
-            bundle.extend(custom_section(name, &chunk));
-            fs::remove_file(folder.join(name)).map_err(unwritable)?;
+        if bundles[0].is_none() {
+            files.insert(format!("chunk-{row}.wasm"), chunk);
         }
+        table.push(
+            bundles.map(Value::from).into_iter().chain(loader.numbers_of(parts).map(Value::from)).collect(),
+        );
     }
-    bundles.iter().try_for_each(|(file, bundle)| fs::write(folder.join(file), bundle)).map_err(unwritable)?;
-    fs::write(folder.join(LOADER), loader + FROM_BUNDLE).map_err(unwritable)
+    files.insert(LOADER.to_owned(), loader.with_table(table).into_bytes());
+    files.iter().try_for_each(|(name, bytes)| fs::write(folder.join(name), bytes)).map_err(unwritable)
 }
 
-/// The parts that share a chunk. The splitter lists them in a comment above it.
-fn parts_of<'a>(loader: &'a str, name: &str) -> Result<Vec<&'a str>> {
-    let definition = format!(" */\nconst __{} =", name.trim_end_matches(".wasm"));
-    let comment = loader.split_once(&definition).and_then(|(before, _)| before.rsplit_once("/* "));
-    Ok(comment.ok_or_else(|| unexpected_loader_error(name))?.1.split(", ").collect())
-}
-
-/// The loader, with the splitter's fetcher of this chunk replaced.
-fn with_fetcher(loader: &str, name: &str, replace: impl Fn(&str) -> String) -> Result<String> {
-    let start = format!("() => {{\n    const src = fetch(new URL(\"./{name}\"");
-    let (before, rest) = loader.split_once(&start).ok_or_else(|| unexpected_loader_error(name))?;
-    let (body, after) = rest.split_once("\n}").ok_or_else(|| unexpected_loader_error(name))?;
-    Ok(format!("{before}{}{after}", replace(&format!("{start}{body}\n}}"))))
-}
-
-fn unexpected_loader_error(name: &str) -> Error {
-    Error::new(
-        LOADER,
-        format!("{name} is not fetched in the expected way"),
-        "Adapt crates/xtask/src/build/bundle.rs to this version of wasm-split",
-    )
+/// `None` if a chunk of this size, shared by these parts, keeps its own file.
+fn usual_bundle(parts: &[&str], size: usize) -> Option<&'static str> {
+    if parts.contains(&OPENING_PART) { Some(OPENING_BUNDLE) } else { (size < SMALL_CHUNK).then_some(BUNDLE) }
 }
 
 fn custom_section(name: &str, content: &[u8]) -> Vec<u8> {
@@ -117,20 +140,16 @@ mod tests {
     }
 
     #[test]
-    fn only_the_named_chunk_is_redirected_and_an_unknown_loader_is_refused() {
-        let fetcher =
-            |name| format!("load(() => {{\n    const src = fetch(new URL(\"./{name}\", base));\n}}, []);");
-        let loader = fetcher("chunk_1.wasm") + &fetcher("chunk_10.wasm");
-        let wrapped = with_fetcher(&loader, "chunk_1.wasm", |usual| format!("outer({usual})")).unwrap();
-        let replaced = with_fetcher(&wrapped, "chunk_1.wasm", |_| "inner".into()).unwrap();
-        assert_eq!(replaced, format!("load(outer(inner), []);{}", fetcher("chunk_10.wasm")));
-        assert!(with_fetcher(&loader, "chunk_2.wasm", str::to_owned).is_err());
-    }
-
-    #[test]
-    fn the_parts_of_a_chunk_are_read_from_its_comment() {
-        let loader = "/* a, b */\nconst __chunk_10 = x;\n/* b, c */\nconst __chunk_1 = y;";
-        assert_eq!(parts_of(loader, "chunk_1.wasm").unwrap(), ["b", "c"]);
-        assert!(parts_of(loader, "chunk_2.wasm").is_err());
+    fn the_splitters_functions_for_chunks_give_way_to_a_table_and_an_unknown_loader_is_refused() {
+        let script = "head\n/* a, b */\nconst __chunk_10 = x;\n/* b, c */\nconst __chunk_1 = y;\n\
+            export const __wasm_split_load_c = wrapAsyncCb(makeLoad(fetchC, [__chunk_1]));\n\
+            export const __wasm_split_load_b = wrapAsyncCb(makeLoad(fetchB, [__chunk_10, __chunk_1]));\n";
+        let loader = Loader::read(script).unwrap();
+        assert_eq!(loader.chunks, [("10", vec!["a", "b"]), ("1", vec!["b", "c"])]);
+        assert_eq!(Vec::from_iter(loader.numbers_of(&["a", "b"])), [1]);
+        let written = loader.with_table(Vec::new());
+        assert!(written.starts_with("head\n") && !written.contains("__chunk"));
+        assert!(written.ends_with("_load_b = wrapAsyncCb(makeLoad(fetchB, chunksOf(1)));\n"));
+        assert_eq!(Loader::read("export const other = 1;"), None);
     }
 }

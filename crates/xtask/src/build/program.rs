@@ -93,7 +93,7 @@ fn write_files(workspace: &Workspace, profile: Profile, wasm: &Path, folder: &Pa
     fs::remove_file(&unbound).map_err(|error| Error::unwritable(&unbound, &error))?;
     optimise_wasm(workspace, folder)?;
     workspace.run_quietly(SPLITTER, workspace.command(SPLITTER).arg("compact").arg(folder))?;
-    bundle::pack(folder, &sorted_file_names(folder)?)?;
+    bundle::pack(folder)?;
     minify_scripts(workspace, folder)
 }
 
@@ -145,7 +145,7 @@ fn made_from(workspace: &Workspace, profile: Profile, wasm: &Path) -> Result<Str
     };
     let times = files.iter().map(modified).collect::<Result<Vec<_>>>()?;
     let npm = digest(&[tools::npm::LOCK.into(), SHRINK.into()]);
-    Ok(format!("{times:?} {npm} {} {}", bundle::SMALL_CHUNK, bundle::FROM_BUNDLE))
+    Ok(format!("{times:?} {npm} {} {}", bundle::SMALL_CHUNK, bundle::CHUNK_LOADER))
 }
 
 fn minify_scripts(workspace: &Workspace, folder: &Path) -> Result {
