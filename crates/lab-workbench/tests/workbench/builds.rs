@@ -180,7 +180,7 @@ fn a_refused_gesture_changes_nothing_and_names_a_remedy() {
     let login = login.iter().find(|it| it.label == "Log in to Quorum from HV1").expect("it is offered");
     let refused = [login.clone(), bench.drop("Virtual machine", "HV1"), bench.typing("HV1", "Memory", "64")];
     let expected = [
-        "HV1 has no NIC on the storage network iSCSI. Drag iSCSI onto HV1 first.",
+        "HV1 has no NIC on the storage network iSCSI. Connect HV1 to iSCSI first.",
         "Hyper-V is not installed on HV1. Click the role in HV1 to install it.",
         "'64' is not a size such as 500GB.",
     ];

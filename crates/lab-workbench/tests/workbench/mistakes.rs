@@ -76,7 +76,7 @@ fn checklist_reports_a_vm_on_a_local_disk() {
         bench.drag("Virtual machine", "HV1");
         let refused =
             bench.try_to(&bench.drop("VM2", "CLUSTER1")).expect_err("no other node reaches its files");
-        assert_eq!(refused.remedy, "Drag VM2 onto a Cluster Shared Volume first.");
+        assert_eq!(refused.remedy, "Move the files of VM2 to a Cluster Shared Volume first.");
     };
     assert_mistake_reported(Bench::finished(), create, "VM2", "on a disk that only HV1 can use");
 }
