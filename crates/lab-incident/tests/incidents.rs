@@ -56,6 +56,13 @@ fn even_seeds_are_fair_distinct_and_not_solved_by_lazy_scripts() {
     audit_seeds(2);
 }
 
+/// In this cluster, a witness inside the cluster would log the same events. Only its path tells the two causes apart.
+#[test]
+fn the_evidence_of_a_lost_witness_shows_its_path() {
+    assert_eq!(Pick::of(687).cause.name, "hosts-and-witness-lost");
+    assert!(Audit::of_seed(687).unwrap().compared > 0);
+}
+
 #[test]
 fn every_cause_gives_a_fair_incident() {
     for cause in Cause::all() {
