@@ -9,7 +9,7 @@ use crate::helpers::{
     assert_accessible_everywhere, fill, press, stored, type_line, value_of, wait_for_parts,
 };
 
-fn night_of(seed: u32) -> Night {
+pub(crate) fn night_of(seed: u32) -> Night {
     Draw::of(seed).night().expect("every seed has an incident").0
 }
 
@@ -18,7 +18,7 @@ fn choose(tab: &Tab, field: &str, value: &str) {
 }
 
 /// Types the reference repair with its diagnosis, and closes the ticket.
-fn solve(tab: &Tab, night: &Night) {
+pub(crate) fn solve(tab: &Tab, night: &Night) {
     tab.find("button", "Close the ticket");
     type_line(tab, &format!("{}\nWait-Lab 2m; 'n' + 1", night.solution().expect("it has one")));
     tab.wait_for_text("n1");

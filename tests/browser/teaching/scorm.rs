@@ -3,14 +3,16 @@
 use std::io::{Cursor, Write, read_to_string, stdout};
 use std::sync::Arc;
 
+use lab_incident::{Shift, seed_of_title};
 use lab_lessons::{Lesson, LessonSet, SolutionCost};
 use lab_tests::browser::{Response, Site, Tab, in_browser_with, scorm_run_time};
-use lab_workshop::{Output, Pack};
+use lab_workshop::{Output, Pack, ShiftPack};
 use serde_json::{Value, json};
 use zip::ZipArchive;
 
 use super::sets::{QUIZ, set_of, without_visit};
 use crate::helpers::{EXERCISE, finish_lesson, html, press};
+use crate::on_call::{night_of, solve};
 
 /// A SCORM package in a learning platform.
 struct Platform<'a> {
@@ -22,9 +24,13 @@ impl<'a> Platform<'a> {
     fn with(tab: &'a Tab, set: &LessonSet) -> Self {
         let mut pack = Pack::of_set(set, "").expect("it has a link");
         (0..pack.work_left(Output::Scorm)).try_for_each(|_| pack.prepare(Output::Scorm)).expect("all start");
+        Self::packed(tab, |lab| pack.file(Output::Scorm, lab))
+    }
+
+    fn packed(tab: &'a Tab, pack: impl FnOnce(&str) -> Result<Vec<u8>, String>) -> Self {
         let lab =
             std::fs::read_to_string(Site::folder().join("wolfpack.html")).expect("it is part of the site");
-        let bytes = pack.file(Output::Scorm, &lab).expect("it is the lab");
+        let bytes = pack(&lab).expect("it is the lab");
         Self { tab, package: ZipArchive::new(Cursor::new(bytes.into())).expect("it is a ZIP file") }
     }
 
@@ -123,6 +129,22 @@ fn scorm_score_accumulates_across_lessons_and_visits() {
         let answers = record["interactions"].as_object().expect("they are numbered");
         let answer = ["id", "student_response", "result"].map(|name| answers["2"][name].clone());
         assert_eq!((answers.len(), json!(answer)), (6, json!(["lesson-2-step-1", "a", "wrong"])));
+    });
+}
+
+#[test]
+fn a_shift_reports_its_score_and_is_still_done_at_the_next_visit() {
+    in_browser_with(without_visit(), |tab| {
+        let shift = Shift::parse("shift-12&incidents=1&symptoms=witness-failed").expect("it is a shift");
+        let platform = Platform::packed(tab, |lab| ShiftPack(shift).file(Output::Scorm, lab));
+        let record = platform.visit(&json!({}), || {
+            let seed = tab.wait_for("the ticket is open", |tab| tab.text().lines().find_map(seed_of_title));
+            solve(tab, &night_of(seed));
+            platform.wait_for("core.score.raw", "100");
+        });
+        assert_eq!(record["core"]["lesson_status"], "completed");
+        let record = platform.visit(&record, || tab.wait_for_text("You reached 4 of the 4 results"));
+        assert_eq!(record["core"]["score"]["raw"], "100");
     });
 }
 
