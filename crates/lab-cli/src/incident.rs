@@ -32,7 +32,7 @@ pub(crate) enum Order {
     Pack { shift: Shift, site: String, out: PathBuf, lab: Option<Input> },
 }
 
-/// Which incident is meant.
+/// The incident that the arguments name.
 #[derive(Debug, PartialEq, Eq)]
 pub(crate) struct Which {
     /// A seed, a link, or a file that holds a link.

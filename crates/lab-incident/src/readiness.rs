@@ -4,8 +4,10 @@ use lab_lessons::incident::{Level, Marks, Night};
 
 use crate::{Cause, Pick, Symptom};
 
-/// Readiness looks at this many of the latest tries at a symptom, and needs this many causes solved among them.
-const RECENT: (usize, usize) = (3, 2);
+/// Readiness looks at this many of the latest tries at a symptom.
+const RECENT_TRIES: usize = 3;
+/// A learner is ready after solving this many different causes in those tries.
+const CAUSES_NEEDED: usize = 2;
 
 /// A first try at an incident.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -72,7 +74,7 @@ impl Readiness {
     pub const RULE: &str = "An incident is solved if its first try reaches all four results without a hint. Ready means that two different causes were solved in the last three tries at a symptom.";
 
     pub fn is_ready(self) -> bool {
-        self.recently_solved >= RECENT.1
+        self.recently_solved >= CAUSES_NEEDED
     }
 
     pub fn word(self) -> &'static str {
@@ -110,7 +112,7 @@ impl Record {
 
     pub fn readiness(&self, symptom: &Symptom) -> Readiness {
         let tries: Vec<&Try> = self.0.iter().filter(|it| it.symptom == symptom.name).collect();
-        let recent = tries.iter().rev().take(RECENT.0).filter(|it| it.is_solved());
+        let recent = tries.iter().rev().take(RECENT_TRIES).filter(|it| it.is_solved());
         Readiness {
             tries: tries.len(),
             solved: tries.iter().filter(|it| it.is_solved()).count(),
@@ -135,7 +137,7 @@ impl Record {
     pub fn seed_for(&self, symptom: &Symptom, chance: u64) -> u32 {
         let oldest = symptom.causes().map(|it| self.last_seen(it)).min();
         let is_due = |it: &Cause| it.symptom == symptom && Some(self.last_seen(it)) == oldest;
-        let wanted = Level::ALL[self.readiness(symptom).recently_solved.min(RECENT.1)];
+        let wanted = Level::ALL[self.readiness(symptom).recently_solved.min(CAUSES_NEEDED)];
         let distance = |level: Level| ((level as u8).abs_diff(wanted as u8), level);
         let levels = symptom.causes().filter(|it| is_due(it)).flat_map(Cause::levels);
         let level = levels.min_by_key(|it| distance(*it));

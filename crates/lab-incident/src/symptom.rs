@@ -20,11 +20,11 @@ pub struct Symptom {
     pub(crate) tickets: Vec<Part>,
     /// The alert of monitoring, and the check that ends it.
     pub(crate) monitor: Part,
-    /// For the causes that have none of their own.
+    /// Used by the causes that have no trigger of their own.
     pub(crate) trigger: Option<Part>,
-    /// The same.
+    /// Used by the causes that have no constraint of their own.
     pub(crate) constraint: Part,
-    /// It follows a cause's own.
+    /// Runs after the cause's own retest.
     pub(crate) retest: Part,
     /// The first hint, which fits every cause.
     pub(crate) hint: Part,

@@ -141,7 +141,7 @@ impl World {
             Due::Route { host, peer, network, generation } => {
                 self.on_route_due((host, peer, network), generation, cx)
             }
-            Due::Policy { host, since } => self.on_policy(host, since),
+            Due::Policy { host, since } => self.on_policy(host, since, cx),
             Due::Flap { network, since } => self.on_flap(network, since, cx),
             Due::React { host, run } => self.process_queued_input(host, run, cx),
             Due::HangLimit { host, since } => self.on_hang_timeout(host, since, cx),

@@ -12,7 +12,7 @@ use super::results::{UNTIL_DAY_SHIFT, aftermath};
 use super::{Night, Results, minutes};
 use crate::LessonError;
 
-/// A lane lists no more actions than this, because each takes a replay to its moment.
+/// A lane lists the commands only if there are at most this many, because each takes a replay to its moment.
 const MOST_ACTIONS: usize = 200;
 
 #[derive(Clone, Debug, PartialEq, Eq)]

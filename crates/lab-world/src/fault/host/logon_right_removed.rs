@@ -7,6 +7,7 @@ use crate::command::Feature;
 use crate::due::Due;
 use crate::fault::{FaultTarget, FaultTargetKind, Kind, nothing_to_do};
 use crate::refusal::Refusal;
+use crate::upkeep::{TrustChange, UpkeepEvent, log};
 use crate::world::{Cx, World};
 
 /// Windows applies its policies again at this interval.
@@ -48,9 +49,10 @@ impl World {
         }
     }
 
-    pub(crate) fn on_policy(&mut self, host: HostId, since: SimTime) {
+    pub(crate) fn on_policy(&mut self, host: HostId, since: SimTime, cx: &mut Cx<'_>) {
         if self.restored_rights.get(&host) == Some(&since) {
             self.fault_part().restored_rights.remove(&host);
+            log(UpkeepEvent::Trust(host, TrustChange::UpdatePolicies), cx);
         }
     }
 }
